@@ -119,6 +119,7 @@ func (r *reconciler) releaseOrphanedPolicies(ctx context.Context, key types.Name
 	if err != nil {
 		return result, err
 	}
+	workloads = append(workloads, r.cronJobs.Of(key)...)
 	var unused []netpol.Kind // the deletion of a workload triggers a reconcile
 	if !netpol.UsesVPN(workloads) {
 		unused = append(unused, netpol.VPN)

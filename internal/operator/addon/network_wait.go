@@ -11,6 +11,7 @@ import (
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/engine"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/operator/addon/redaction"
 	"zaentrum.io/zae/internal/operator/addon/resources"
 )
@@ -49,9 +50,11 @@ func (r *reconciler) recordSkippedWaits(ctx context.Context, a *v1alpha1.Zaentru
 	for _, skipped := range p.SkippedWaits {
 		s.runsWithoutWait = append(s.runsWithoutWait, skipped.Run)
 		if !slices.Contains(before, skipped.Run) {
-			message := skipped.Job.String() + " starts without waiting for its NetworkPolicies, because zae's init container cannot run (" +
-				skipped.Cause + ")"
-			r.warnOnce(ctx, a, reasonWaitSkipped, known.Redactor().Line(message))
+			r.warnOnce(ctx, a, reasonWaitSkipped, known.Redactor().Line(skippedWaitMessage(skipped.Job, skipped.Cause)))
 		}
 	}
+}
+
+func skippedWaitMessage(job manifest.ID, cause string) string {
+	return job.String() + " starts without waiting for its NetworkPolicies, because zae's init container cannot run (" + cause + ")"
 }

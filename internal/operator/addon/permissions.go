@@ -116,6 +116,9 @@ func (c addonController) Permissions() []operator.Permission {
 		}
 	}
 
+	optional("batch", "cronjobs", "apply, suspend and resume scheduled Jobs", "charts with a scheduled Job fail and are not applied",
+		"get", "list", "watch", "create", "patch", "delete")
+
 	const noPreviews = "previews, diffs and dry runs are unavailable"
 	optional(group, "zaentrumaddonpreviews", "compute previews; delete expired ones", noPreviews, "list", "watch", "delete")
 	optional(group, "zaentrumaddonpreviews/status", "report preview results", noPreviews, "patch")

@@ -46,8 +46,8 @@ func TestRBAC_EachPermissionIsNeededAndReported(t *testing.T) {
 	}
 	for _, permission := range tier.Pick(sample, permissionsOf(role.Rules)) {
 		if strings.HasPrefix(permission.resource, "networkpolicies") || strings.HasPrefix(permission.resource, "zaentrumaddonpreviews") ||
-			strings.HasSuffix(permission.resource, ".services.zaentrum.io") {
-			continue // not part of this lifecycle; the policy, preview and binding tests cover them
+			strings.HasSuffix(permission.resource, ".services.zaentrum.io") || permission.resource == "cronjobs.batch" {
+			continue // not part of this lifecycle; the policy, preview, binding and schedule tests cover them
 		}
 		t.Run(strings.ReplaceAll(permission.String(), "/", "."), func(t *testing.T) {
 			t.Parallel()

@@ -147,7 +147,7 @@ func (r *reconciler) refreshIfSteady(ctx context.Context, a *v1alpha1.ZaentrumAd
 	if slow {
 		o.retryAfter = wait.After
 	}
-	if last.health != nil && sameHealth(*last.health, *o.health) {
+	if last.health != nil && sameHealth(*last.health, *o.health) && !r.hasSchedules(a) { // patchStatus syncs those
 		return r.nextReconcile(o, patchResult{}), nil
 	}
 

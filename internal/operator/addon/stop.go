@@ -14,7 +14,6 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
-	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/addon/redaction"
 	"zaentrum.io/zae/internal/operator/addon/resources"
@@ -28,6 +27,19 @@ type resumeState struct {
 	Replicas int32 `json:"replicas"`
 	// Bindings identifies the connections that the pods had.
 	Bindings string `json:"bindings"`
+	// ForJobs is set if the Deployment is stopped for a pre-upgrade Job, rather than for a copy of its data.
+	ForJobs bool `json:"forJobs,omitempty"`
+}
+
+// resumeStateOf returns the zero value for a missing or edited annotation, which counts as a changed connection.
+func resumeStateOf(deployment metav1.Object) (state resumeState) {
+	_ = json.Unmarshal([]byte(deployment.GetAnnotations()[v1alpha1.AnnotationResume]), &state)
+	return state
+}
+
+func (s resumeState) store(d *appsv1.Deployment) {
+	text, _ := json.Marshal(s) // plain data
+	metav1.SetMetaDataAnnotation(&d.ObjectMeta, v1alpha1.AnnotationResume, string(text))
 }
 
 // planAndApplyUnlessStopped is planAndApply, except while a copy or a backup has stopped the addon. Afterwards it starts the
@@ -41,9 +53,7 @@ func (r *reconciler) planAndApplyUnlessStopped(ctx context.Context, a *v1alpha1.
 	}
 
 	bindings := bindingRevisions(secrets)
-	requests := slices.DeleteFunc(secrets, func(s unstructured.Unstructured) bool {
-		return s.GetAnnotations()[v1alpha1.AnnotationStop] == ""
-	})
+	requests := stopRequests(secrets)
 	if len(requests) > 0 {
 		return r.stop(ctx, a, requests, bindings)
 	}
@@ -57,7 +67,7 @@ func (r *reconciler) planAndApplyUnlessStopped(ctx context.Context, a *v1alpha1.
 	if err != nil {
 		return nil, err
 	}
-	if !slices.ContainsFunc(deployments, func(d manifest.Object) bool { return isStopped(a, d.Unstructured()) }) {
+	if !anyStoppedForCopy(a, deployments) {
 		return r.planAndApply(ctx, a, inherited, known)
 	}
 
@@ -92,6 +102,13 @@ func (r *reconciler) planAndApplyUnlessStopped(ctx context.Context, a *v1alpha1.
 	return starting, err
 }
 
+// stopRequests returns the values Secrets that ask to stop the addon. It modifies secrets.
+func stopRequests(secrets []unstructured.Unstructured) []unstructured.Unstructured {
+	return slices.DeleteFunc(secrets, func(s unstructured.Unstructured) bool {
+		return s.GetAnnotations()[v1alpha1.AnnotationStop] == ""
+	})
+}
+
 // bindingRevisions returns a string that changes with the data of any binding Secret.
 func bindingRevisions(secrets []unstructured.Unstructured) string {
 	var revisions []string
@@ -116,16 +133,23 @@ func (r *reconciler) stop(
 	requests []unstructured.Unstructured,
 	bindings string,
 ) (*outcome, error) {
+	if err := r.stopSchedules(ctx, a); err != nil {
+		return nil, err
+	}
+
 	r.announceStop(ctx, a, func(string) bool { return true })
 	err := r.editDeployments(ctx, a, func(d *appsv1.Deployment) bool {
 		changed := preserveModes(d, r.backups.HidesFiles(a))
+		if state := resumeStateOf(d); state.ForJobs { // from now on, the end of the copy starts it
+			resumeState{Replicas: state.Replicas, Bindings: bindings}.store(d)
+			changed = true
+		}
 		if *d.Spec.Replicas == 0 {
 			return changed
 		}
 
 		if !isStopped(a, d) {
-			state, _ := json.Marshal(resumeState{*d.Spec.Replicas, bindings}) // plain data
-			metav1.SetMetaDataAnnotation(&d.ObjectMeta, v1alpha1.AnnotationResume, string(state))
+			resumeState{Replicas: *d.Spec.Replicas, Bindings: bindings}.store(d)
 		}
 		d.Spec.Replicas = new(int32(0))
 		return true
@@ -162,8 +186,7 @@ func (r *reconciler) resume(ctx context.Context, a *v1alpha1.ZaentrumAddon, mayS
 		if !isStopped(a, d) {
 			return false
 		}
-		var state resumeState
-		_ = json.Unmarshal([]byte(d.Annotations[v1alpha1.AnnotationResume]), &state) // an edited value counts as a changed connection
+		state := resumeStateOf(d)
 		if !mayStart(state) {
 			remaining = true
 			return false

@@ -34,7 +34,7 @@ var (
 // UsesVPN reports whether any pod template opts in to the VPN.
 func UsesVPN(objects manifest.Set) bool {
 	return slices.ContainsFunc(objects, func(o manifest.Object) bool {
-		label, _, _ := unstructured.NestedString(o.Tree, "spec", "template", "metadata", "labels", v1alpha1.LabelVPN)
+		label, _, _ := unstructured.NestedString(o.AsJob().Tree, "spec", "template", "metadata", "labels", v1alpha1.LabelVPN)
 		return label == "true"
 	})
 }

@@ -7,6 +7,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/addon/engine/decorate"
+	"zaentrum.io/zae/internal/addon/schedule"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -56,7 +57,7 @@ func (r *Recorder) PublicRender(ctx context.Context, checked *engine.Checked, ow
 		if len(result.ValuesErrors) == 0 {
 			marks := checked.Decoration(owner)
 			marks.Checksum = result.Checksum
-			return decorate.Objects(result.Objects, marks)
+			return decorate.Objects(schedule.CronJobs(result.Objects), marks)
 		}
 	}
 	return nil

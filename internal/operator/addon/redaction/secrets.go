@@ -9,12 +9,14 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/api/validate/content"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/schedule"
 	"zaentrum.io/zae/internal/operator/addon/resources"
 	"zaentrum.io/zae/internal/redact"
 	"zaentrum.io/zae/internal/render/random"
@@ -61,6 +63,9 @@ func For(a *v1alpha1.ZaentrumAddon, d Derived) *Secrets {
 	}
 	for _, j := range a.Status.Jobs {
 		s.independent[j.Name] = true
+	}
+	for _, scheduled := range a.Status.Schedules {
+		s.independent[scheduled.Name] = true
 	}
 	for _, b := range servicesv1.Bindings(a) { // a service may be named like its database or user
 		s.independent[b.Service.Name] = true
@@ -178,7 +183,7 @@ func IsSecret(addon string, src v1alpha1.ValuesSource) bool {
 
 // Redactor returns a redactor that leaves object names intact unless they depend on a secret.
 func (s *Secrets) Redactor() *redact.Redactor {
-	r := redact.ForStatus(s.values, s.derived, s.addonName)
+	r := redact.ForStatus(s.values, withCronJobNames(s.derived), s.addonName)
 	r.PublicNames = maps.Clone(s.independent)
 	for _, v := range s.values {
 		if isNumber := strings.Trim(v, "0123456789") == ""; isNumber { // the worker traces only strings
@@ -186,6 +191,20 @@ func (s *Secrets) Redactor() *redact.Redactor {
 		}
 	}
 	return r
+}
+
+// withCronJobNames adds the shortened form of each string that could be the name of a scheduled Job.
+func withCronJobNames(derived []string) []string {
+	all := slices.Clip(derived)
+	for _, text := range derived {
+		if len(text) > content.LabelValueMaxLength {
+			continue
+		}
+		if name := schedule.CronJobName(text); name != text {
+			all = append(all, name)
+		}
+	}
+	return all
 }
 
 // FoundInValues reports whether a values document contains a known secret.

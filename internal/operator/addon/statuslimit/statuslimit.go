@@ -99,6 +99,7 @@ func truncateStatus(s *v1alpha1.ZaentrumAddonStatus, full v1alpha1.ZaentrumAddon
 	var without []string
 	s.Components = truncateList(s.Components, limit, &omitted)
 	s.Jobs = truncateJobs(s.Jobs, limit)
+	s.Schedules = truncateSchedules(s.Schedules, limit)
 	if full.Plan != nil {
 		p := *full.Plan
 		s.Plan = &p
@@ -128,6 +129,21 @@ func truncateJobs(jobs []v1alpha1.JobRun, limit int) []v1alpha1.JobRun {
 		jobs[i].Reason = display.Fit(jobs[i].Reason, max(limit, 16))
 	}
 	return jobs
+}
+
+// truncateSchedules only shortens the reasons, because a dropped schedule would lose its failure.
+func truncateSchedules(schedules []v1alpha1.ScheduledJob, limit int) []v1alpha1.ScheduledJob {
+	schedules = slices.Clone(schedules)
+	for i := range schedules {
+		s := schedules[i].DeepCopy()
+		for _, run := range []*v1alpha1.JobRun{s.LastRun, s.FailedRun} {
+			if run != nil {
+				run.Reason = display.Fit(run.Reason, max(limit, 16))
+			}
+		}
+		schedules[i] = *s
+	}
+	return schedules
 }
 
 func truncatePlan(p *v1alpha1.Plan, limit int, omitted *int) {
