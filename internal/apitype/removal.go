@@ -5,6 +5,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/addon/schedule"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
@@ -116,6 +117,9 @@ func (a *AddonChart) deployedObjects() (objects []v1alpha1.ObjectRef, complete b
 		if !job.Deleted {
 			objects = append(objects, v1alpha1.ObjectRef{Kind: "Job", Name: job.Name})
 		}
+	}
+	for _, s := range a.Schedules {
+		objects = append(objects, v1alpha1.ObjectRef{Kind: "CronJob", Name: schedule.CronJobName(s.Name)})
 	}
 	return objects, false
 }

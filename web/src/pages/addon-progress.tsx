@@ -5,6 +5,7 @@ import { useServices } from '../services'
 import { Badge, Card, Icon } from '../ui'
 import { sentence } from '../ui/text'
 import { RestartButton, WorkloadActions } from './restart'
+import { ScheduleRow } from './schedule-row'
 
 interface Props {
   doc: AddonChart
@@ -43,6 +44,9 @@ export function Progress({ doc, problems }: Props) {
             </div>
             <span className="small faint">{j.state}</span>
           </li>
+        ))}
+        {doc.schedules?.map((schedule) => (
+          <ScheduleRow key={`schedule ${schedule.name}`} doc={doc} schedule={schedule} />
         ))}
         {(doc.registered && !doc.registrationError) || (doc.suspended && !doc.lastAppliedChart) ? null : (
           <li>

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { AddonChart, JobRun } from '../api/types'
+import type { AddonChart, JobRun, ScheduledJob } from '../api/types'
 import { useAction } from '../flow/action'
 import { Link } from '../router'
 import { useServices } from '../services'
@@ -11,11 +11,12 @@ interface Props {
   /** Without a component or Job, the button restarts all components. */
   component?: string
   job?: JobRun
+  schedule?: ScheduledJob
 }
 
 /** The buttons below a component or Job. */
 export function WorkloadActions(props: Props) {
-  const workload = props.job?.name ?? props.component ?? ''
+  const workload = props.job?.name ?? props.schedule?.name ?? props.component ?? ''
   if (!useServices().isAdmin) return null
   return (
     <div className="row tight workload-actions">
@@ -31,12 +32,20 @@ export function WorkloadActions(props: Props) {
   )
 }
 
-function blockedReason({ doc, job }: Props): string | undefined {
+function blockedReason({ doc, job, schedule }: Props): string | undefined {
   if (doc.deleting) return 'The addon is being removed'
   if (doc.pending) return 'A change is pending'
   if (doc.suspended) return 'The addon is suspended'
-  if (job && job.state !== 'Complete' && job.state !== 'Failed') return 'The Job has not finished'
+  const run = job ?? schedule?.lastRun
+  if (run && run.state !== 'Complete' && run.state !== 'Failed') return 'The Job has not finished'
   return undefined
+}
+
+/** States what the confirmation starts. */
+function effectText(props: Props): string {
+  if (props.schedule) return 'The Job runs now. Its schedule is suspended until that run has finished.'
+  if (props.job) return 'The Job runs again. Its previous run is deleted, together with its logs.'
+  return `${downtimeText(props)} The logs of the old pods are deleted with them.`
 }
 
 /** States which of the restarted components will be down. */
@@ -49,7 +58,8 @@ function downtimeText({ doc, component }: Props): string {
 
 /** Restarts components or reruns a Job, after a confirmation. */
 export function RestartButton(props: Props) {
-  const { doc, component, job } = props
+  const { doc, component } = props
+  const job = props.job ?? props.schedule
   const { api, flash } = useServices()
   const { run, error, disabledReason: busy } = useAction()
   const [confirming, setConfirming] = useState(false)
@@ -84,11 +94,7 @@ export function RestartButton(props: Props) {
             </Button>
           }
         >
-          <p>
-            {job
-              ? 'The Job runs again. Its previous run is deleted, together with its logs.'
-              : `${downtimeText(props)} The logs of the old pods are deleted with them.`}
-          </p>
+          <p>{effectText(props)}</p>
           {error ? <ErrorNotice error={error} /> : null}
         </Dialog>
       ) : null}

@@ -22,6 +22,7 @@ func (s *Service) Restart(c *httpx.Call, in apitype.RestartRequest) (apitype.Res
 	return s.requestRestart(c, restart{
 		prefix:    v1alpha1.AnnotationRestartPrefix,
 		workloads: func(a *v1alpha1.ZaentrumAddon) ([]string, error) { return selectComponents(a, in.Component) },
+		validate:  checkNoPreUpgrade,
 	})
 }
 
@@ -119,6 +120,9 @@ func (request restart) latest(a *v1alpha1.ZaentrumAddon, workloads []string) (la
 	for _, j := range a.Status.Jobs {
 		consider(j.Name, j.RerunAt)
 	}
+	for _, s := range a.Status.Schedules {
+		consider(s.Name, s.RerunAt)
+	}
 	return latest
 }
 
@@ -133,7 +137,8 @@ func selectComponents(a *v1alpha1.ZaentrumAddon, name string) ([]string, error) 
 	switch {
 	case slices.Contains(all, name):
 		return []string{name}, nil
-	case slices.ContainsFunc(a.Status.Jobs, func(j v1alpha1.JobRun) bool { return j.Name == name }):
+	case slices.ContainsFunc(a.Status.Jobs, func(j v1alpha1.JobRun) bool { return j.Name == name }),
+		slices.ContainsFunc(a.Status.Schedules, func(s v1alpha1.ScheduledJob) bool { return s.Name == name }):
 		return nil, httpx.Invalid("%s is a Job, not a component", name).
 			WithHint("run zae addon rerun %s %s", a.Name, name)
 	case name != "":
@@ -152,20 +157,48 @@ func selectComponents(a *v1alpha1.ZaentrumAddon, name string) ([]string, error) 
 // checkRerunnable accepts only a finished Job, so that a rerun never interrupts work such as a migration.
 func checkRerunnable(a *v1alpha1.ZaentrumAddon, name string) error {
 	var all []string
+	for _, s := range a.Status.Schedules {
+		if s.Name == name && httpx.ValidName(name) {
+			return checkScheduleRerunnable(a, s)
+		}
+		all = append(all, s.Name)
+	}
 	for _, j := range a.Status.Jobs {
 		switch {
 		case j.Name != name || !httpx.ValidName(name):
 			all = append(all, j.Name)
 		case j.State != v1alpha1.JobComplete && j.State != v1alpha1.JobFailed:
-			return fault.New(fault.Conflict, "job %s has not finished (%s)", name, j.State).
-				WithHint("to follow it: zae addon logs %s %s --follow", a.Name, name)
+			return unfinishedJobError(a, name, j.State)
 		case a.RerunPending(j), a.Status.ObservedGeneration < a.Generation: // the next run may have started already
-			return fault.New(fault.Conflict, "the operator has not applied the last change or rerun of addon %s yet", a.Name).
-				WithHint("retry in a moment; if this persists, run zae check")
+			return notAppliedError(a)
 		default:
 			return nil
 		}
 	}
 	return fault.New(fault.NotFound, "addon %s has no Job %s", a.Name, httpx.Sanitize(name)).
 		WithHint("Jobs: %s", cmp.Or(fault.JoinFirst(all), "none"))
+}
+
+// checkScheduleRerunnable refuses a run that could not start now.
+func checkScheduleRerunnable(a *v1alpha1.ZaentrumAddon, s v1alpha1.ScheduledJob) error {
+	switch {
+	case s.Running():
+		return unfinishedJobError(a, s.Name, s.LastRun.State)
+	case !s.SuspendedFor.AllowsRerun():
+		return fault.New(fault.Conflict, "job %s is %s", s.Name, s.SuspendedFor.Describe()).
+			WithHint("retry afterwards; see: zae addon status %s", a.Name)
+	case a.RerunPending(v1alpha1.JobRun{Name: s.Name, RerunAt: s.RerunAt}), a.Status.ObservedGeneration < a.Generation:
+		return notAppliedError(a)
+	}
+	return nil
+}
+
+func unfinishedJobError(a *v1alpha1.ZaentrumAddon, job string, state v1alpha1.JobState) error {
+	return fault.New(fault.Conflict, "job %s has not finished (%s)", job, state).
+		WithHint("to follow it: zae addon logs %s %s --follow", a.Name, job)
+}
+
+func notAppliedError(a *v1alpha1.ZaentrumAddon) error {
+	return fault.New(fault.Conflict, "the operator has not applied the last change or rerun of addon %s yet", a.Name).
+		WithHint("retry in a moment; if this persists, run zae check")
 }

@@ -160,7 +160,8 @@ func (f *follower) finished() bool {
 	}
 	sameName := func(c v1alpha1.Component) bool { return c.Name == f.workload }
 	status := &f.addon.Status
-	return f.reading == 0 && len(f.lines) == 0 && slices.ContainsFunc(status.Jobs, done) && !slices.ContainsFunc(status.Components, sameName)
+	runs := slices.Concat(status.Jobs, v1alpha1.ScheduledRuns(status.Schedules))
+	return f.reading == 0 && len(f.lines) == 0 && slices.ContainsFunc(runs, done) && !slices.ContainsFunc(status.Components, sameName)
 }
 
 func (f *follower) refresh(ctx context.Context) error {

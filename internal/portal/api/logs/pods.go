@@ -16,7 +16,7 @@ import (
 	"zaentrum.io/zae/internal/portal/httpx"
 )
 
-// pod is a pod that an addon controls through a Deployment or Job.
+// pod is a pod that an addon controls through a Deployment, a Job or a CronJob.
 type pod struct {
 	*corev1.Pod
 	workload string
@@ -51,7 +51,7 @@ func (f *finder) find(ctx context.Context) (*v1alpha1.ZaentrumAddon, []pod, erro
 	if err := f.list(ctx, &list); err != nil {
 		return nil, nil, err
 	}
-	if err := f.resolveControllers(ctx, list.Items); err != nil {
+	if err := f.resolveControllers(ctx, addon, list.Items); err != nil {
 		return nil, nil, err
 	}
 
@@ -72,7 +72,7 @@ func (f *finder) find(ctx context.Context) (*v1alpha1.ZaentrumAddon, []pod, erro
 }
 
 // resolveControllers updates f.workloads if a pod has an unknown controller.
-func (f *finder) resolveControllers(ctx context.Context, pods []corev1.Pod) error {
+func (f *finder) resolveControllers(ctx context.Context, addon *v1alpha1.ZaentrumAddon, pods []corev1.Pod) error {
 	unknown := slices.ContainsFunc(pods, func(p corev1.Pod) bool {
 		_, known := f.workloads[controllerUID(&p)]
 		return !known
@@ -99,8 +99,16 @@ func (f *finder) resolveControllers(ctx context.Context, pods []corev1.Pod) erro
 		}
 	}
 
-	for _, o := range replicaSets.Items {
-		controlled[o.UID] = controlled[controllerUID(&o)]
+	for _, s := range addon.Status.Schedules { // the API server needs no permission for CronJobs
+		if s.CronJobUID != "" {
+			controlled[s.CronJobUID] = s.Name
+		}
+	}
+
+	for _, o := range slices.Concat(replicaSets.Items, jobs.Items) {
+		if workload := controlled[controllerUID(&o)]; workload != "" {
+			controlled[o.UID] = workload
+		}
 	}
 
 	f.workloads = map[types.UID]string{}
@@ -131,6 +139,9 @@ func workloadNames(a *v1alpha1.ZaentrumAddon) []string {
 	}
 	for _, j := range a.Status.Jobs {
 		names = append(names, j.Name)
+	}
+	for _, s := range a.Status.Schedules {
+		names = append(names, s.Name)
 	}
 	return names
 }
@@ -171,10 +182,11 @@ func (c container) crashed() bool {
 }
 
 // failingContainer returns the container whose logs most likely explain why the addon is not ready: the first one that
-// crashed or, failing that, runs without being ready.
-func failingContainer(a *v1alpha1.ZaentrumAddon, all []container) []container {
+// crashed or, failing that, runs without being ready. A scheduled Job counts only if it is the selected workload.
+func failingContainer(a *v1alpha1.ZaentrumAddon, selected string, all []container) []container {
 	all = slices.DeleteFunc(slices.Clone(all), func(c container) bool {
-		return c.pod.DeletionTimestamp != nil || !unhealthy(a, c.pod.workload)
+		suspect := unhealthy(a, c.pod.workload) || inIncompleteRun(a, selected, c.pod)
+		return c.pod.DeletionTimestamp != nil || !suspect
 	})
 	for _, failing := range []func(container) bool{
 		container.crashed,
@@ -188,6 +200,16 @@ func failingContainer(a *v1alpha1.ZaentrumAddon, all []container) []container {
 		}
 	}
 	return nil
+}
+
+// inIncompleteRun reports whether a pod belongs to the last or the failed run of a scheduled Job, unless that is complete.
+func inIncompleteRun(a *v1alpha1.ZaentrumAddon, job string, p pod) bool {
+	owns := func(run *v1alpha1.JobRun) bool {
+		return run != nil && run.State != v1alpha1.JobComplete && run.Name == metav1.GetControllerOfNoCopy(p.Pod).Name
+	}
+	return slices.ContainsFunc(a.Status.Schedules, func(s v1alpha1.ScheduledJob) bool {
+		return s.Name == job && (owns(s.LastRun) || owns(s.FailedRun))
+	})
 }
 
 // unhealthy reports whether a component is not ready or a Job is not complete.

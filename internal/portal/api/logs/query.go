@@ -100,7 +100,7 @@ func (q query) selectContainers(a *v1alpha1.ZaentrumAddon, pods []pod) []contain
 		}
 	}
 	if q.failing {
-		return failingContainer(a, out)
+		return failingContainer(a, q.workload, out)
 	}
 	return out
 }
