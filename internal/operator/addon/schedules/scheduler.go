@@ -70,6 +70,7 @@ func (c Scheduler) Sync(ctx context.Context, o Observation) (Result, error) {
 		err := c.execute(ctx, s, act)
 		if rejected, ok := errors.AsType[*rejectedRun](err); ok {
 			rejected.report(&status, c.Now())
+			result.recheck(c.Now()) // to resume the schedule
 			err = nil
 		}
 		errs = append(errs, err)
