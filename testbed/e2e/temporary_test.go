@@ -16,8 +16,9 @@ const branchSchema = `{"required": ["database"], "properties": {
   "database": {"type": "string", "writeOnly": true, "x-zaentrum-service": "postgres"},
   "key": {"type": "string", "writeOnly": true, "x-zaentrum-generate": "random-base64-32"}}}`
 
-// refusedObject is rendered with level=refused, and violates a guardrail.
-const refusedObject = `{{- if eq .Values.level "refused" }}
+// refusedObject violates a guardrail. With level=refused-later, it is not rendered in a preview, whose binding is a placeholder.
+const refusedObject = `{{- $isBound := .Values.database | default "" | contains ".svc" }}
+{{- if or (eq .Values.level "refused") (and $isBound (eq .Values.level "refused-later")) }}
 {apiVersion: v1, kind: Service, metadata: {name: {{ .Release.Name }}-node}, spec: {type: NodePort, ports: [{port: 80}]}}
 {{- end }}`
 
@@ -75,12 +76,12 @@ func (b *branches) waitNothingLeft(addon string) {
 // waitOnlyServiceLeft waits until the addon has left nothing but its database, which must stay.
 func (b *branches) waitOnlyServiceLeft(addon string) {
 	b.Helper()
-	b.waitField("postgrescluster/"+addon, ".status.temporary} {.metadata.deletionTimestamp", "Released ")
+	b.waitField("postgrescluster/"+addon, ".status.temporary} {.metadata.deletionTimestamp", "Released")
 	b.waitField("zaddon/"+addon, ".metadata.name", "")
 	wait.For(b, "no key, value, record or PVC of "+addon+" is left", func() error {
 		return wait.Len(b.list("secret,configmap,pvc", "zaentrum.io/addon="+addon), 0)
 	})
-	b.must(wait.Equal(b.get(clusterResource+"/"+addon, ".metadata.name"), addon))
+	b.kubectl("get", clusterResource+"/"+addon)
 }
 
 const addBranch = "add CHART --temporary --create-services --set-secret token=env:TOKEN --atomic --name "
@@ -95,23 +96,26 @@ func TestTemporary_LeavesNothing(t *testing.T) {
 	admin.cli(0, addBranch+"pr-1 --set level=second", "temporary")
 	b.checkOutput(b.zae(0, "addon", "list"), "Ready,temporary")
 	b.checkOutput(b.zae(0, "addon", "status", "pr-1"), "temporary", "not backed up")
+	b.checkOutput(b.zae(0, "service", "status", "postgres/pr-1"), "removing the temporary addon pr-1")
 	b.checkOutput(b.zae(0, "addon", "export", "pr-1"), "temporary: true")
 	problems := func() string { return b.zae(0, "problem", "list", "-o", "json").Stdout }
 	wait.For(b, "production has no backup", func() error { return wait.Contains(problems(), "no-backup/shop") })
 	b.must(wait.NotContains(problems(), "no-backup/pr-1"))
 
 	t.Log("kubectl delete deletes the service too")
-	admin.cli(2, "remove pr-1 --keep-data", "keeps neither data nor values")
+	admin.cli(1, "remove pr-1 --keep-data", "keeps neither data nor values")
 	b.kubectl("delete", "zaddon/pr-1")
 	b.waitNothingLeft("pr-1")
 
-	t.Log("so does a failed first install, and the retry starts with a new database")
+	t.Log("so does a failed first install")
 	admin.cli(1, addBranch+"pr-2 --set level=broken", "it was removed because --atomic is set")
 	b.waitNothingLeft("pr-2")
 
 	t.Log("a refused plan stores nothing")
 	admin.cli(1, addBranch+"pr-3 --set level=refused", "NodePort")
 	b.must(wait.Len(b.objectsOf("pr-3"), 0))
+	admin.cli(1, addBranch+"pr-3 --set level=refused-later", "created postgres/pr-3", "was removed because it is temporary")
+	b.waitNothingLeft("pr-3")
 
 	t.Log("a service whose addon was never created is taken back by a retry, or deleted by a removal")
 	for _, name := range []string{"pr-4", "pr-5"} {
@@ -134,7 +138,7 @@ func TestTemporary_SparesOtherData(t *testing.T) {
 	claim := b.get("pvc/shop", ".metadata.uid")
 
 	t.Log("neither an installed addon nor an existing service can become temporary")
-	admin.cli(2, addBranch+"shop", "only a new addon can be temporary")
+	admin.cli(1, addBranch+"shop", "only a new addon can be temporary")
 	for resource, field := range map[string]string{"zaddon/shop": `"temporary": true`, "postgrescluster/shop": `"temporaryAddon": "shop"`} {
 		_, err := b.Kubectl(b.ctx, "", "patch", resource, "--type=merge", "-p", `{"spec": {`+field+`}}`)
 		b.must(wait.Contains(fmt.Sprint(err), "can only be set when"))
@@ -147,7 +151,7 @@ func TestTemporary_SparesOtherData(t *testing.T) {
 	admin.cli(0, "add CHART --name pr-3 --temporary --bind database=postgres/pr-2 --wait")
 	for _, name := range []string{"pr-1", "pr-2"} {
 		admin.cli(0, "remove "+name, "kept service postgres/"+name)
-		wait.For(b, "the service is released", func() error { return wait.Equal(b.get("postgrescluster/"+name, ".status.temporary"), "Released") })
+		b.waitField("postgrescluster/"+name, ".status.temporary", "Released")
 	}
 	admin.cli(0, "remove pr-3", "kept service postgres/pr-2")
 	b.waitNothingLeft("pr-3")
@@ -155,6 +159,13 @@ func TestTemporary_SparesOtherData(t *testing.T) {
 	admin.cli(0, "remove pr-2", "kept service postgres/pr-2")
 	b.waitOnlyServiceLeft("pr-1")
 	b.waitOnlyServiceLeft("pr-2")
+
+	t.Log("the annotation keep-data protects a temporary addon too")
+	admin.cli(0, addBranch+"pr-4")
+	b.kubectl("annotate", "zaddon/pr-4", "zaentrum.io/keep-data=true")
+	b.waitField("postgrescluster/pr-4", ".status.temporary", "Released")
+	b.kubectl("delete", "zaddon/pr-4")
+	b.checkOutput(b.zae(0, "addon", "list", "--kept"), "PersistentVolumeClaim/pr-4", "zaentrum-addon-pr-4-generated")
 
 	t.Log("kept data refuses a temporary addon, and survives its deletion")
 	admin.cli(0, "remove shop --keep-data")

@@ -72,14 +72,14 @@ func TestPrefixToken_DeploysBranchesOnly(t *testing.T) {
 	b.must(wait.Equal(b.get("postgrescluster/shop-pr-1", ".metadata.name"), ""))
 	b.waitNothingLeft("shop-pr-1")
 	b.waitField("postgrescluster/shop-pr-12", ".status.phase", "Ready")
-	b.must(wait.Equal(b.get("pvc/shop-pr-12", ".metadata.name} {.metadata.deletionTimestamp"), "shop-pr-12 "))
+	b.must(wait.Equal(b.get("pvc/shop-pr-12", ".metadata.name} {.metadata.deletionTimestamp"), "shop-pr-12"))
 	b.must(wait.Equal(strings.Join(b.objectsOf("shop-prod"), " "), strings.Join(production, " ")))
 }
 
 func TestPrefixToken_ChangesNothingOnEarlierRelease(t *testing.T) {
 	h := newUpgradeHarnessWith(t, releases.Commit("0.14.0"), options{})
 	h.login()
-	h.checkOutput(h.zae(2, "token", "create", "ci", "--addon", "shop-pr-*"), "not a valid addon name")
+	h.checkOutput(h.zae(1, "token", "create", "ci", "--addon", "shop-pr-*"), "not a valid addon name")
 
 	h.use(zae)
 	h.checkOutput(h.zae(3, "addon", "add", h.ref("example"), "--name", "shop-pr-1", "--temporary", "--yes"), "does not support --temporary")

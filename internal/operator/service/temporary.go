@@ -2,6 +2,7 @@ package service
 
 import (
 	"context"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -59,6 +60,10 @@ func (p *pass) outliveTemporaryAddon(ctx context.Context) error {
 	if err := p.findAddons(ctx, p.Live, []client.ListOption{client.InNamespace(p.Service.Namespace)}); err != nil {
 		return err
 	}
+	if p.consumers.hasTemporary(p.Service.Spec.TemporaryAddon) { // it was created between the two reads
+		p.Service.Status.Temporary = servicesv1.TemporaryClaimed
+		return nil
+	}
 	if len(p.consumers.names()) > 0 {
 		p.releaseFromAddon("it has another consumer")
 		return nil
@@ -78,6 +83,11 @@ func (p *pass) outliveTemporaryAddon(ctx context.Context) error {
 		return err
 	}
 	return pending.Waiting(pending.ReasonWaitingForDeletion, "deleting the service with the temporary addon %s", p.Service.Spec.TemporaryAddon)
+}
+
+// hasTemporary reports whether a temporary addon with this name is among the consumers.
+func (c consumers) hasTemporary(name string) bool {
+	return slices.ContainsFunc(c.addons, func(a v1alpha1.ZaentrumAddon) bool { return a.Name == name && a.Spec.Temporary })
 }
 
 func (p *pass) releaseFromAddon(reason string) {

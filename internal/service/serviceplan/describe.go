@@ -82,6 +82,8 @@ func DescribeDeletion(s *servicesv1.Service) string {
 	switch {
 	case plan.Protected:
 		return "deletion protection keeps " + data
+	case plan.DeletesData && DeletedWithAddon(s):
+		return "removing the temporary addon " + s.TemporaryAddon() + " deletes the service"
 	case plan.DeletesData && s.Kind == servicesv1.KindClickHouse:
 		return "deleting the service deletes " + server + ", but keeps its volumes"
 	case plan.DeletesData:

@@ -28,7 +28,7 @@ func TestNext_RestoreOfTemporaryAddonSavesNothing(t *testing.T) {
 	}{
 		"staged":       {start, "", []v1alpha1.BackupPhase{"Stopping", "Replacing", "Applying", "Starting", "Cleaning", "Succeeded"}},
 		"in place":     {inPlace, "", []v1alpha1.BackupPhase{"Stopping", "Proving", "Replacing", "Applying", "Starting", "Cleaning", "Succeeded"}},
-		"stop failure": {start, v1alpha1.BackupStopping, []v1alpha1.BackupPhase{"Cleaning", "Failed"}},
+		"stop failure": {start, v1alpha1.BackupStopping, []v1alpha1.BackupPhase{"Stopping", "Cleaning", "Failed"}},
 	} {
 		got := walk(t, test.start, func(s state) bool { return s.phase == test.failsIn })
 		if !slices.Equal(got, test.want) {
