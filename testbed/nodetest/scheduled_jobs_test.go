@@ -110,7 +110,7 @@ func (h reportsHarness) awaitBackupWithoutRun(task string) {
 	h.shell("rm /data/hold")
 	wait.For(h, "the backup has copied the data", func() error {
 		started := lastStart()
-		phase := h.get("zaentrumbackuptasks/"+task, ".status.phase")
+		phase := h.get(task, ".status.phase")
 		if slices.Contains([]string{"Pruning", "Succeeded", "Failed"}, phase) {
 			return nil
 		}
@@ -128,7 +128,7 @@ func TestScheduledJob_EveryMinute(t *testing.T) {
 	receiver := &webhook{}
 	h.kubectl("create", "secret", "generic", "zae-notifications", "--from-literal=webhook="+h.serveOnNode(receiver))
 	h.install("--set", "notifications.secretName=zae-notifications,notifications.delay=1s")
-	h.run(0, "addon add "+h.pushChart("reports", "", reportsTemplate)+" --version 1.0.0 --yes --wait")
+	h.run(0, "addon add "+h.pushChart("reports", "", reportsTemplate, `zaentrum.io/manifest: "{}"`)+" --version 1.0.0 --mode shared --yes --wait")
 	awaitMessage := func(event string) {
 		wait.Within(h, 5*time.Minute, "the notification "+event, func() error {
 			receiver.mu.Lock()
