@@ -152,13 +152,14 @@ func preUpgradeOf(addon *v1alpha1.ZaentrumAddon) Operation {
 }
 
 func jobsOf(addon *v1alpha1.ZaentrumAddon) Operation {
-	for _, job := range slices.Concat(addon.Status.Jobs, v1alpha1.ScheduledRuns(addon.Status.Schedules)) {
+	for i, job := range slices.Concat(addon.Status.Jobs, v1alpha1.ScheduledRuns(addon.Status.Schedules)) {
 		if !job.Deleted && job.State == v1alpha1.JobRunning {
 			exit := "this ends with the Job; for its output: zae addon logs " + addon.Name
 			if addon.BackupWait() != "" {
 				exit += "; to end it and keep its changes: zae addon backup " + addon.Name + " --end-jobs"
 			}
-			if addon.Status.Backups != nil {
+			isScheduled := i >= len(addon.Status.Jobs) // its run is not part of a change
+			if addon.Status.Backups != nil && !isScheduled {
 				exit += "; to end it and discard its changes: zae addon rollback " + addon.Name + " --with-data"
 			}
 			return Operation{Jobs, "is running the Job " + job.Name, exit}
