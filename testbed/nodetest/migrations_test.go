@@ -82,13 +82,15 @@ func testMigrationByCommand(h *harness) {
 func testMigrationByManifest(h *harness) {
 	client := h.addMigratingAddon("journal")
 	applyValues := func(values string) {
-		h.apply(fmt.Sprintf(`
+		manifest := fmt.Sprintf(`---
 apiVersion: zaentrum.io/v1alpha1
 kind: ZaentrumAddon
 metadata: {name: journal}
 spec:
   chart: {ref: %q, version: 1.0.0}
-  values: {schema: true, %s}`, h.get("zaddon/journal", ".spec.chart.ref"), values))
+  values: {schema: true, %s}`, h.get("zaddon/journal", ".spec.chart.ref"), values)
+		_, err := h.Kubectl(h.ctx, manifest, "apply", "-f", "-")
+		h.must(err)
 	}
 	killOperatorDuringJob := func() {
 		wait.For(h, "the Job runs", func() error { return wait.Equal(h.get("job/journal-migrate", ".status.ready"), "1") })

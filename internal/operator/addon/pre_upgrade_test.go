@@ -308,13 +308,16 @@ func TestPreUpgrade_OldVersionStartsAgainAfterTheBackup(t *testing.T) {
 	h.waitPhase("jobs", v1alpha1.PhaseDegraded)
 
 	h.change("jobs", withValues(`{"tag":2}`))
-	h.waitFor("the change waits for its backup", func() bool { return h.getAddon("jobs").BackupWait() == v1alpha1.ReasonBackupFailed })
+	waitsForBackup := func() bool { return h.getAddon("jobs").BackupWait() == v1alpha1.ReasonBackupFailed }
+	h.waitFor("the change waits for its backup", waitsForBackup)
 	release := h.stopForBackup()
+	h.waitFor("the status reports the stop", func() bool { return h.getAddon("jobs").Stopped() })
+	release()
+	h.waitFor("the change waits again", waitsForBackup)
 	h.must(h.Create(t.Context(), &v1alpha1.ZaentrumBackupTask{
 		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "skip"},
 		Spec:       v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionSkip, Addon: "jobs"},
 	}))
-	release()
 
 	h.waitMessage("jobs", v1alpha1.PhaseInstalling, "waiting for the deployed version to become ready")
 	h.wantTags("web:1 worker:1")
