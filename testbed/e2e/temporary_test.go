@@ -112,7 +112,7 @@ func TestTemporary_LeavesNothing(t *testing.T) {
 	b.waitNothingLeft("pr-2")
 
 	t.Log("a refused plan stores nothing")
-	admin.cli(1, addBranch+"pr-3 --set level=refused", "NodePort")
+	admin.cli(1, addBranch+"pr-3 --set level=refused", "service-type")
 	b.must(wait.Len(b.objectsOf("pr-3"), 0))
 	admin.cli(1, addBranch+"pr-3 --set level=refused-later", "created postgres/pr-3", "was removed because it is temporary")
 	b.waitNothingLeft("pr-3")
