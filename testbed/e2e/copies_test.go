@@ -55,8 +55,10 @@ func TestCopies_OneChartUnderSeveralNames(t *testing.T) {
 	h.must(wait.Equal(h.get("deploy/shop", ".metadata.generation"), generation))
 
 	t.Log("removing a copy leaves the original")
-	h.zae(0, "addon", "remove", "shop-staging", "--delete-data", "--yes")
-	h.waitObjectsDeleted("shop-staging")
+	h.zae(0, "addon", "remove", "shop-staging", "--yes")
+	wait.For(h, "the copy's objects are deleted", func() error {
+		return wait.Len(h.list("deploy,svc,pvc", "zaentrum.io/addon=shop-staging"), 0)
+	})
 	h.must(wait.Equal(h.get("pvc/shop-data", ".metadata.name}{.metadata.deletionTimestamp"), "shop-data"))
 	h.waitPhase("shop", "Ready")
 }
