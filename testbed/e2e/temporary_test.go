@@ -159,6 +159,7 @@ func TestTemporary_SparesOtherData(t *testing.T) {
 	admin.cli(0, "remove pr-2", "kept service postgres/pr-2")
 	b.waitOnlyServiceLeft("pr-1")
 	b.waitOnlyServiceLeft("pr-2")
+	b.zae(0, "service", "update", "postgres/pr-1", "--deletion-protection=false", "--yes") // for the cleanup
 
 	t.Log("the annotation keep-data protects a temporary addon too")
 	admin.cli(0, addBranch+"pr-4")
