@@ -73,12 +73,16 @@ func TestSchedules_FromPlanToRemoval(t *testing.T) {
 
 	run(0, "addon upgrade example --set fault=image-pull --yes --wait")
 	run(0, "addon rerun example example-report")
-	wait.For(h, "the run", func() error { return wait.Equal(h.get("zaddon/example", ".status.schedules[0].lastRun.state"), "Running") })
+	wait.For(h, "the run", func() error {
+		return wait.Equal(h.get("zaddon/example", ".status.schedules[0].lastRun.state"), "Running")
+	})
 	run(1, "addon rerun example example-report", "has not finished")
 	run(0, "addon status example", "suspended during a rerun")
 
 	run(0, "addon upgrade example --set fault= --yes --wait")
-	wait.For(h, "the change ends that run", func() error { return wait.Equal(h.get("zaddon/example", ".status.schedules[0].lastRun.deleted"), "true") })
+	wait.For(h, "the change ends that run", func() error {
+		return wait.Equal(h.get("zaddon/example", ".status.schedules[0].lastRun.deleted"), "true")
+	})
 	run(0, "addon rerun example example-report --wait")
 	waitReported(false)
 
