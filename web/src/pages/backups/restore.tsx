@@ -91,7 +91,7 @@ function RestoreDialog({
         <TextInput
           label={`This replaces data. Type "${name}" to confirm`}
           help={
-            task?.status.plan?.noSafetyBackup
+            task.status.plan?.noSafetyBackup
               ? 'The addon is temporary, so its current data is deleted without a backup.'
               : `Changes to this data since the backup are lost. The current state is backed up first${request.allowUnsaved ? ', if possible' : ''}.`
           }

@@ -144,6 +144,7 @@ const populated: Required<Service['spec']> & {
   copyData: true,
   copyAttempt: 2,
   passwordRevision: 4,
+  temporaryAddon: 'branch',
 }
 
 it.each([
