@@ -38,7 +38,7 @@ var carriedParts = []struct {
 }
 
 // notCarried lists the fields of the spec that decide nothing about what is deployed.
-var notCarried = []string{"suspend", "revisionHistoryLimit"}
+var notCarried = []string{"suspend", "revisionHistoryLimit", "temporary"}
 
 type carryOverCase struct {
 	name string
