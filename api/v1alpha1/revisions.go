@@ -141,6 +141,7 @@ func (a *ZaentrumAddon) DeployedSpec() (ZaentrumAddonSpec, bool) {
 		ValuesFrom:           deployed.ValuesFrom,
 		Route:                a.DeployedRoute().DeepCopy(),
 		RevisionHistoryLimit: a.Spec.RevisionHistoryLimit,
+		Temporary:            a.Spec.Temporary,
 	}
 	// Without a digest, the operator applies the content that was last planned for this version.
 	reviewed := a.Status.Reviewed
