@@ -77,7 +77,7 @@ func (l *linter) checkReleaseName(ctx context.Context, base *worker.Result, vals
 		return nil // nothing depends on the name
 	}
 	copyName := l.name() + "-2"
-	if chart.CheckName(copyName) != nil {
+	if isValid := chart.CheckName(copyName) == nil; !isValid {
 		return nil
 	}
 
