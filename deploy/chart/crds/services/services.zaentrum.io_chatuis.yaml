@@ -782,6 +782,13 @@ spec:
                 description: TakenBack is true if the service has taken over the datastore
                   and consumers of a pruned service of the same name.
                 type: boolean
+              temporary:
+                description: Temporary is Claimed once the addon in spec.temporaryAddon
+                  exists, and Released if the service no longer depends on it.
+                enum:
+                - Claimed
+                - Released
+                type: string
               usedBy:
                 description: UsedBy lists the addons and services that block deletion,
                   such as addon/notes or gateway/llm.

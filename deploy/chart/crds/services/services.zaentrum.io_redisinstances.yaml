@@ -321,6 +321,13 @@ spec:
                   SkipVerify lets a migration delete the old datastore without connecting to the new one. A URI that names the old
                   datastore is still refused. Remove the field after the migration, or it applies to the next one too.
                 type: boolean
+              temporaryAddon:
+                description: |-
+                  TemporaryAddon names the temporary addon that the service is created for. The service and its data are deleted with
+                  that addon, unless the service is protected, has another consumer, or has taken kept data back.
+                maxLength: 40
+                pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                type: string
               type:
                 default: standalone
                 description: |-
@@ -347,6 +354,10 @@ spec:
                 into a new service
               rule: '!has(self.restore) || has(oldSelf.restore) && self.restore ==
                 oldSelf.restore'
+            - message: temporaryAddon can only be set when the service is created,
+                and cannot be changed
+              rule: 'has(self.temporaryAddon) ? has(oldSelf.temporaryAddon) && self.temporaryAddon
+                == oldSelf.temporaryAddon : !has(oldSelf.temporaryAddon)'
           status:
             default:
               observedGeneration: 0
@@ -933,6 +944,13 @@ spec:
                 description: TakenBack is true if the service has taken over the datastore
                   and consumers of a pruned service of the same name.
                 type: boolean
+              temporary:
+                description: Temporary is Claimed once the addon in spec.temporaryAddon
+                  exists, and Released if the service no longer depends on it.
+                enum:
+                - Claimed
+                - Released
+                type: string
               usedBy:
                 description: UsedBy lists the addons and services that block deletion,
                   such as addon/notes or gateway/llm.
