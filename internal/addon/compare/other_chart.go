@@ -9,7 +9,8 @@ import (
 // compareClaimUsers reports the PVCs that another chart would take over. Charts that name their PVCs after the release
 // can render the same name by accident.
 func (c *comparer) compareClaimUsers() {
-	from, to := c.before.Chart.Name, c.after.Chart.Name
+	from := c.before.Chart.Name
+	to := c.after.Chart.Name
 	if strings.EqualFold(from, to) || (!c.before.IsCopy && !c.after.IsCopy) {
 		return
 	}
