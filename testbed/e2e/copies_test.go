@@ -61,4 +61,9 @@ func TestCopies_OneChartUnderSeveralNames(t *testing.T) {
 	})
 	h.must(wait.Equal(h.get("pvc/shop-data", ".metadata.name}{.metadata.deletionTimestamp"), "shop-data"))
 	h.waitPhase("shop", "Ready")
+
+	t.Log("nor does another chart get the PVC once it is kept data")
+	h.removeAndWait("shop", "--keep-data")
+	h.checkOutput(h.zae(1, "addon", "add", wiki, "--name", "shop", "--yes"), "PersistentVolumeClaim/shop-data: holds the data of the chart shop")
+	h.waitField("pvc/shop-data", `.metadata.annotations.zaentrum\.io/owner`, "kept")
 }

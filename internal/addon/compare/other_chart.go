@@ -18,11 +18,16 @@ func (c *comparer) compareClaimUsers() {
 		if _, reused := c.after.Objects.Find(id); !reused || !id.IsDataKind() {
 			continue
 		}
-		c.add(Finding{
-			ID:      MountChanged,
-			Object:  v1alpha1.ObjectRef{Kind: id.Kind, Name: id.Name},
-			Problem: "holds the data of the chart " + from + ", and another chart, " + to + ", would use it",
-			Claim:   id.Name,
-		})
+		c.add(ClaimOfOtherChart(v1alpha1.ObjectRef{Kind: id.Kind, Name: id.Name}, from, to))
+	}
+}
+
+// ClaimOfOtherChart returns the finding for a PVC that passes from one chart to another.
+func ClaimOfOtherChart(claim v1alpha1.ObjectRef, from, to string) Finding {
+	return Finding{
+		ID:      MountChanged,
+		Object:  claim,
+		Problem: "holds the data of the chart " + from + ", and another chart, " + to + ", would use it",
+		Claim:   claim.Name,
 	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/carryover"
+	"zaentrum.io/zae/internal/addon/compare"
 	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/base/imageref"
 	"zaentrum.io/zae/internal/chart"
@@ -27,6 +28,7 @@ func (c *Checked) CompareWithKept(p *v1alpha1.Plan) {
 	}
 	if isOtherChart(kept, p) {
 		plan.Warn(p, fmt.Sprintf("the kept data is from another chart, %s %s", kept.ChartName, kept.Version))
+		c.addClaimsOfOtherChart(p)
 		return
 	}
 
@@ -55,6 +57,16 @@ func (c *Checked) CompareWithKept(p *v1alpha1.Plan) {
 	}
 	if kept.ValuesLeftOut {
 		plan.Warn(p, "the removed addon's plain values were not kept, because they were too large or contained a secret")
+	}
+}
+
+// addClaimsOfOtherChart reports the kept PVCs that a copy of another chart takes back, merely because it has the same name.
+func (c *Checked) addClaimsOfOtherChart(p *v1alpha1.Plan) {
+	if !c.isCopy {
+		return
+	}
+	for _, claim := range plan.Data(p.Changes.Adopted) {
+		plan.AddDataRisk(p, compare.ClaimOfOtherChart(claim, c.keptRevision.ChartName, p.Chart.Name).Difference())
 	}
 }
 
