@@ -1,6 +1,7 @@
 package serviceplan_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -86,6 +87,26 @@ func TestPatchedVersion_CoversEachMajorVersion(t *testing.T) {
 		s.Status.Datastore = &servicesv1.Datastore{Version: version}
 		if got := serviceplan.PatchedVersion(s); got != want {
 			t.Errorf("version %s: got %q, want %q", version, got, want)
+		}
+	}
+}
+
+func TestCompute_WarnsOfANewDatastoreWithoutFixes(t *testing.T) {
+	const old = `managed: {version: "18.1"}`
+	for _, test := range []struct {
+		current *servicesv1.Service
+		desired string
+		warns   bool
+	}{
+		{nil, old, true},
+		{nil, "mode: managed", false},
+		{nil, `managed: {version: "18"}`, false},
+		{nil, `managed: {version: "18.7"}`, false},
+		{running(t, old), `managed: {version: "18.1", instances: 2}`, false},
+	} {
+		warnings := serviceplan.Compute(test.current, postgres(t, test.desired), nil).Warnings
+		if slices.Contains(warnings, "version 18.1 lacks security fixes; use version 18.7 or later") != test.warns {
+			t.Errorf("%s, exists: %t: got the warnings %q", test.desired, test.current != nil, warnings)
 		}
 	}
 }

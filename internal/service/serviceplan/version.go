@@ -47,11 +47,15 @@ func PatchedVersion(s *servicesv1.Service) string {
 	if datastore == nil || s.Mode() != servicesv1.ModeManaged {
 		return ""
 	}
-	for i, patched := range patchedVersions[s.Kind] {
+	return patchedVersionOf(s.Kind, datastore.Version)
+}
+
+func patchedVersionOf(kind servicesv1.Kind, version string) string {
+	for i, patched := range patchedVersions[kind] {
 		line := patched[:strings.LastIndex(patched, ".")+1]
-		coversOlderLines := i == 0 && s.Kind == servicesv1.KindRedis
-		applies := coversOlderLines || strings.HasPrefix(datastore.Version, line)
-		if applies && Older(datastore.Version, patched, 3) {
+		coversOlderLines := i == 0 && kind == servicesv1.KindRedis
+		applies := coversOlderLines || strings.HasPrefix(version, line)
+		if applies && Older(version, patched, 3) {
 			return patched
 		}
 	}
