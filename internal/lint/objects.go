@@ -89,7 +89,7 @@ func (l *linter) checkHelmAnnotations(o manifest.Object, index int) {
 			continue
 		}
 		path := "metadata.annotations[" + key + "]"
-		_, isHook := all["helm.sh/hook"]
+		_, isHook := all[manifest.AnnotationHook]
 		switch {
 		case name == "hook" && schedule.IsScheduled(o):
 			l.addField("hook", o, path, "the hook is ignored, because the Job has a schedule", index)

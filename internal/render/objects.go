@@ -14,10 +14,7 @@ import (
 	layers "zaentrum.io/zae/internal/values"
 )
 
-const (
-	hookAnnotation = "helm.sh/hook"
-	notesSuffix    = "NOTES.txt"
-)
+const notesSuffix = "NOTES.txt"
 
 // decodeObjects decodes the engine's output, keyed by template name.
 func decodeObjects(ctx context.Context, in Input, files map[string]string) (manifest.Set, layers.Errors) {
@@ -138,15 +135,6 @@ func appendObjects(set manifest.Set, source string, doc any) (manifest.Set, erro
 
 // isTestHook reports whether an object is a Helm test, which Render skips.
 func isTestHook(tree map[string]any) bool {
-	hooks := hooksOf(tree)
+	hooks := manifest.Object{Tree: tree}.Hooks()
 	return slices.Contains(hooks, "test") || slices.Contains(hooks, "test-success")
-}
-
-// hooksOf returns the Helm hooks of an object, in lower case.
-func hooksOf(tree map[string]any) (hooks []string) {
-	list, _ := asMap(layers.Lookup(tree, "metadata.annotations"))[hookAnnotation].(string)
-	for hook := range strings.SplitSeq(list, ",") {
-		hooks = append(hooks, strings.ToLower(strings.TrimSpace(hook)))
-	}
-	return hooks
 }

@@ -39,7 +39,7 @@ func wrapperOf(t *testing.T, own string, wrapped ...string) Input {
 func describeHooks(set manifest.Set) string {
 	var names []string
 	for _, o := range set {
-		names = append(names, o.ID().Name+"="+strings.Join(hooksOf(o.Tree), ",")+layers.At[string](o.Tree, "data", "upgrade"))
+		names = append(names, o.ID().Name+"="+strings.Join(o.Hooks(), ",")+layers.At[string](o.Tree, "data", "upgrade"))
 	}
 	slices.Sort(names)
 	return strings.Join(names, " ")

@@ -52,7 +52,7 @@ func TestScheduleOf(t *testing.T) {
 		{"", "Job", "post-install", Always},
 		{"", "Job", "pre-delete", Always},
 	} {
-		tree := map[string]any{"kind": tc.kind, "metadata": map[string]any{"annotations": map[string]any{hookAnnotation: tc.hooks}}}
+		tree := map[string]any{"kind": tc.kind, "metadata": map[string]any{"annotations": map[string]any{manifest.AnnotationHook: tc.hooks}}}
 		if got := wrapped.ScheduleOf(manifest.Object{Source: tc.dir + "templates/a.yaml", Tree: tree}); got != tc.want {
 			t.Errorf("%s with the hooks %q in %q: got schedule %d, want %d", tc.kind, tc.hooks, tc.dir, got, tc.want)
 		}

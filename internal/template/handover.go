@@ -34,7 +34,7 @@ func (f Family) ObjectsBeneath(objects ...manifest.Object) (beneath manifest.Set
 		owned, _ := f.list(f.byUID[uid])
 		beneath = append(beneath, owned...)
 	}
-	return slices.DeleteFunc(beneath, isTerminating)
+	return slices.DeleteFunc(beneath, manifest.Object.IsTerminating)
 }
 
 // IDsBeneath returns the unversioned IDs that the instances in a set, and their descendants, own or rendered last.
@@ -102,7 +102,7 @@ func (f Family) MayHaveMoved(instance *templatesv1.TemplateInstance, rendered se
 }
 
 func mayHaveMoved(instance *templatesv1.TemplateInstance, rendered sets.Set[string], o manifest.Object) bool {
-	if isTerminating(o) {
+	if o.IsTerminating() {
 		return false
 	}
 	if o.IsData() {

@@ -52,5 +52,5 @@ func (c LiveCopies) Holds(secret manifest.Object, key SavedKey) bool {
 	hasValue := slices.ContainsFunc(c.random[secret.QualifiedID()].Kept, func(field string) bool {
 		return apply.SecretValueIs(secret.Tree, field, key.Value) && !LacksKey(secret, field)
 	})
-	return hasValue && !isTerminating(secret) && !FromAnotherInstance(c.instance, secret.Unstructured().GetAnnotations())
+	return hasValue && !secret.IsTerminating() && !FromAnotherInstance(c.instance, secret.Unstructured().GetAnnotations())
 }

@@ -117,7 +117,7 @@ func (h installHooks) lastRun(id manifest.ID, observed *apply.Observation) v1alp
 	}
 	if live, exists := observed.Owned.Find(id); exists {
 		run := health.RunOf(live)
-		run.Deleted = isTerminating(live)
+		run.Deleted = live.IsTerminating()
 		return run
 	}
 	for _, run := range h.request.Jobs {

@@ -60,7 +60,7 @@ func (p *Previewed) preUpgradeJobs(r Request) (jobs []preupgrade.Job) {
 func (p *Previewed) desiredRunState(r Request, id manifest.ID) v1alpha1.JobState {
 	live, exists := p.Observed.Owned.Find(id)
 	desired, isDesired := p.Desired.Find(id)
-	if exists && isDesired && !isTerminating(live) && runOf(live) == runOf(desired) {
+	if exists && isDesired && !live.IsTerminating() && runOf(live) == runOf(desired) {
 		return health.RunOf(live).State
 	}
 	if !slices.Contains(p.SkippedJobs, id) {

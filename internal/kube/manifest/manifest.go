@@ -77,6 +77,9 @@ func (o Object) Unstructured() *unstructured.Unstructured {
 	return &unstructured.Unstructured{Object: o.Tree}
 }
 
+// IsTerminating reports whether the object is being deleted.
+func (o Object) IsTerminating() bool { return o.Unstructured().GetDeletionTimestamp() != nil }
+
 // Set is an ordered list of objects.
 type Set []Object
 

@@ -80,17 +80,8 @@ func (u Upgrade) hasPods(live manifest.Object) bool {
 }
 
 func shareClaim(a, b manifest.Object) bool {
-	others := claimsOf(b)
-	return slices.ContainsFunc(claimsOf(a), func(claim string) bool { return slices.Contains(others, claim) })
-}
-
-func claimsOf(workload manifest.Object) (names []string) {
-	for _, volume := range object.Items(values.At[any](workload.Tree, "spec", "template", "spec", "volumes")) {
-		if name := values.At[string](volume, "persistentVolumeClaim", "claimName"); name != "" {
-			names = append(names, name)
-		}
-	}
-	return names
+	others := object.MountedClaims(b)
+	return slices.ContainsFunc(object.MountedClaims(a), func(claim string) bool { return slices.Contains(others, claim) })
 }
 
 // selectsOnly reports whether a Service, as it is and as it will be, selects some of the named Deployments and no other.

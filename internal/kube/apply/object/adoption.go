@@ -15,9 +15,6 @@ const (
 	HelmReleaseNamespace = "meta.helm.sh/release-namespace"
 )
 
-// helmHook is the annotation that makes an object a Helm hook.
-const helmHook = "helm.sh/hook"
-
 // fluxRelease labels the objects of a release that Flux keeps reconciling.
 const fluxRelease = "helm.toolkit.fluxcd.io/name"
 
@@ -45,9 +42,9 @@ func (o Owner) OriginOf(id manifest.ID, m metav1.Object) Origin {
 		return Origin{Kept: kept, Restored: !kept}
 	case labels[v1alpha1.LabelManagedBy] == "Helm" && annotations[HelmReleaseNamespace] == o.Namespace:
 		return Origin{HelmRelease: annotations[HelmReleaseName]}
-	case annotations[helmHook] != "" && slices.Contains(o.Hooks, id):
+	case annotations[manifest.AnnotationHook] != "" && slices.Contains(o.Hooks, id):
 		return Origin{HelmRelease: o.Adopt.HelmRelease}
-	case annotations[helmHook] != "":
+	case annotations[manifest.AnnotationHook] != "":
 		return Origin{HelmHook: true}
 	}
 	return Origin{}

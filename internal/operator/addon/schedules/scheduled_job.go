@@ -94,24 +94,18 @@ func (s *scheduledJob) blockedRun() *health.ScheduledRun {
 
 // obsoleteRuns returns the runs that only keep something else from happening.
 func (s *scheduledJob) obsoleteRuns() (obsolete []health.ScheduledRun) {
+	isDeleted := func(claim string) bool { return slices.Contains(s.deletedClaims, claim) }
 	for i, run := range s.runs {
 		replaced := run.WaitFailure != "" && i < len(s.runs)-1
 		// The change may be the fix, and no later run starts while this one is active.
 		outdated := run.Stuck && run.Run != annotation(s.template(), v1alpha1.AnnotationRun)
 		// Kubernetes does not delete a PVC while any pod mounts it, even one that has exited.
-		holdsClaim := !run.Active() && mountsAny(run.Job, s.deletedClaims)
+		holdsClaim := !run.Active() && slices.ContainsFunc(object.MountedClaims(run.Job), isDeleted)
 		if replaced || outdated || holdsClaim {
 			obsolete = append(obsolete, run)
 		}
 	}
 	return obsolete
-}
-
-func mountsAny(job manifest.Object, claims []string) bool {
-	volumes := object.Items(values.At[any](job.Tree, "spec", "template", "spec", "volumes"))
-	return slices.ContainsFunc(volumes, func(volume map[string]any) bool {
-		return slices.Contains(claims, values.At[string](volume, "persistentVolumeClaim", "claimName"))
-	})
 }
 
 // nextRunTime returns the first scheduled time that Kubernetes has not started a run for, or zero.

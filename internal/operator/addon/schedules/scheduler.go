@@ -60,7 +60,7 @@ func (c Scheduler) Sync(ctx context.Context, o Observation) (Result, error) {
 	var result Result
 	var errs []error
 	for _, cronJob := range o.Owned {
-		if !cronJob.IsCronJob() || isTerminating(cronJob) {
+		if !cronJob.IsCronJob() || cronJob.IsTerminating() {
 			continue
 		}
 
@@ -86,8 +86,6 @@ func (c Scheduler) Sync(ctx context.Context, o Observation) (Result, error) {
 	return result, errors.Join(errs...)
 }
 
-func isTerminating(o manifest.Object) bool { return o.Unstructured().GetDeletionTimestamp() != nil }
-
 // observe returns the state of one schedule, and when a grace period of its runs ends.
 func (o Observation) observe(cronJob manifest.Object, now time.Time) (_ *scheduledJob, graceEnd time.Time) {
 	name := jobName(cronJob)
@@ -104,7 +102,7 @@ func (o Observation) observe(cronJob manifest.Object, now time.Time) (_ *schedul
 	}
 
 	for _, claim := range o.Claims {
-		if isTerminating(claim) {
+		if claim.IsTerminating() {
 			s.deletedClaims = append(s.deletedClaims, claim.ID().Name)
 		}
 	}
