@@ -1,5 +1,6 @@
 #!/bin/sh
-# Lints, previews, deploys or rolls back the addon in ./chart. All but lint need ZAE_URL and ZAE_TOKEN.
+# Lints, previews, deploys or rolls back the addon in ./chart, or runs a copy of it for a pull request. All but lint need
+# ZAE_URL and ZAE_TOKEN.
 set -eu
 cd "$(dirname "$0")"
 
@@ -34,8 +35,23 @@ case $command in
     exec zae addon rollback "$addon" --revision "$revision" \
       --keep-secrets --atomic --no-delete-data --yes "$@"
     ;;
+  branch)
+    number=${1:?pass the number of the pull request}
+    shift
+    exec zae addon add ./chart --name "$addon-pr-$number" --temporary --create-services \
+      --reset-values --values branch.yaml \
+      --set-string "image.tag=${IMAGE_TAG:?}" \
+      --public-path "" \
+      --atomic --yes "$@"
+    ;;
+  remove-branch)
+    number=${1:?pass the number of the pull request}
+    shift
+    # The exit status 3 means that there is nothing to remove.
+    zae addon remove "$addon-pr-$number" --yes "$@" || [ $? -eq 3 ]
+    ;;
   *)
-    echo "usage: $0 lint | comment | deploy | rollback REVISION, followed by any flags for zae" >&2
+    echo "usage: $0 lint | comment | deploy | rollback REVISION | branch NUMBER | remove-branch NUMBER, followed by any flags for zae" >&2
     exit 2
     ;;
 esac

@@ -30,6 +30,7 @@ var pipelineGuide = guide{
 		"1.2.0 repo/pipeline.sh deploy": runsShop("1.1.0"),
 		"pipeline.sh rollback":          runsShop("1.0.0"),
 		"ADDON=shop-staging":            checkStaging,
+		"zae addon rerun shop":          leaves("zaddon/shop", ".status.schedules[0].lastRun.state", "Complete"),
 	},
 }
 

@@ -73,6 +73,9 @@ func (p pipeline) objects() map[string]string {
 			objects[object] = p.get(object, ".metadata.uid} {.metadata.generation} {.metadata.labels} {.spec} {.data")
 		}
 	}
+	for _, object := range p.list("CronJob", "zaentrum.io/addon=shop") { // each migration suspends it, which raises its generation
+		objects[object] = p.get(object, ".metadata.uid} {.metadata.labels} {.spec.schedule} {.spec.jobTemplate")
+	}
 	return objects
 }
 

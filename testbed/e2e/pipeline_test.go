@@ -16,7 +16,11 @@ import (
 	"zaentrum.io/zae/testbed/stack"
 )
 
-const shopWorkloads = "Deployment/shop Job/shop-migrate"
+const (
+	// rerunByValues change with any value, and shopWorkloads with the image.
+	rerunByValues = "Deployment/shop Job/shop-migrate"
+	shopWorkloads = "CronJob/shop-report " + rerunByValues
+)
 
 func TestPipeline_CommentDescribesDeploy(t *testing.T) {
 	p := newPipeline(newHarnessWith(t, options{apps: true, first: true}))
@@ -39,9 +43,9 @@ func TestPipeline_CommentDescribesDeploy(t *testing.T) {
 	p.editFile(p.path("production.yaml"), `banner: .*`, "")
 	merged := p.zae(0, "addon", "diff", "shop", "-f", p.path("production.yaml"), "-o", "markdown")
 	prints("keeping values that are not in the file: banner")(p.shell, merged.Stdout)
-	p.deploy("ConfigMap/shop "+shopWorkloads, "Winter sale")
+	p.deploy("ConfigMap/shop "+rerunByValues, "Winter sale")
 	p.export("DATABASE_URL=" + p.canary + "-rotated")
-	p.deploy(shopWorkloads + " Secret/shop")
+	p.deploy(rerunByValues + " Secret/shop")
 
 	t.Log("a failed migration, and a retry that is killed")
 	p.export("IMAGE_TAG=1.2.0")

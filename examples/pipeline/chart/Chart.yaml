@@ -1,6 +1,6 @@
 apiVersion: v2
 name: shop
-description: A web application with a database migration
+description: A web application with a database, a migration and a nightly Job
 version: 0.1.0
 annotations:
   zaentrum.io/addon: "true"

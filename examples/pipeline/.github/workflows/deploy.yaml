@@ -2,6 +2,7 @@ name: deploy
 
 on:
   pull_request:
+    types: [opened, reopened, synchronize, closed]
   push:
     branches: [main]
   workflow_dispatch:
@@ -25,6 +26,9 @@ jobs:
     env:
       ZAE_URL: ${{ vars.ZAE_URL }}
       IMAGE_TAG: ${{ github.sha }}
+      # Pull requests from forks and from Dependabot have no secrets.
+      OWN_PULL_REQUEST: ${{ github.event.pull_request.head.repo.full_name == github.repository && github.actor != 'dependabot[bot]' }}
+      NUMBER: ${{ github.event.pull_request.number }}
     steps:
       - uses: actions/checkout@v7
 
@@ -38,20 +42,18 @@ jobs:
           echo "$ARCHIVE_SHA256  zae.tar.gz" | sha256sum --check
           sudo tar -xzf zae.tar.gz -C /usr/local/bin zae
 
-      # A rollback does not use the checked-out chart, so a broken commit must not block it.
+      # A rollback or a removal does not use the checked-out chart, so a broken commit must not block it.
       - run: ./pipeline.sh lint
-        if: github.event_name != 'workflow_dispatch'
+        if: github.event_name != 'workflow_dispatch' && github.event.action != 'closed'
 
       # Build and push the application's image here, with the tag $IMAGE_TAG and the same condition.
 
-      # Pull requests from forks and from Dependabot have no secrets.
       - name: Comment
-        if: github.event.pull_request.head.repo.full_name == github.repository && github.actor != 'dependabot[bot]'
+        if: env.OWN_PULL_REQUEST == 'true' && github.event.action != 'closed'
         env:
           ZAE_TOKEN: ${{ secrets.ZAE_TOKEN }}
           DATABASE_URL: ${{ secrets.DATABASE_URL }}
           GH_TOKEN: ${{ github.token }}
-          NUMBER: ${{ github.event.pull_request.number }}
         run: |
           status=0
           ./pipeline.sh comment > comment.md || status=$?
@@ -60,7 +62,29 @@ jobs:
           gh pr comment "$NUMBER" --body-file comment.md
           exit "$status"
 
-      - name: Deploy
+      - name: Deploy the branch
+        if: env.OWN_PULL_REQUEST == 'true' && github.event.action != 'closed'
+        env:
+          ZAE_TOKEN: ${{ secrets.ZAE_BRANCH_TOKEN }}
+        run: ./pipeline.sh branch "$NUMBER"
+
+      - name: Remove the branch
+        if: env.OWN_PULL_REQUEST == 'true' && github.event.action == 'closed'
+        env:
+          ZAE_TOKEN: ${{ secrets.ZAE_BRANCH_TOKEN }}
+        run: ./pipeline.sh remove-branch "$NUMBER"
+
+      # If this fails, production stays as it is.
+      - name: Deploy staging
+        if: github.event_name == 'push'
+        env:
+          ADDON: shop-staging
+          VALUES_FILE: staging.yaml
+          ZAE_TOKEN: ${{ secrets.ZAE_STAGING_TOKEN }}
+          DATABASE_URL: ${{ secrets.STAGING_DATABASE_URL }}
+        run: ./pipeline.sh deploy
+
+      - name: Deploy production
         if: github.event_name == 'push'
         env:
           ZAE_TOKEN: ${{ secrets.ZAE_TOKEN }}

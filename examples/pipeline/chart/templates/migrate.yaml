@@ -1,8 +1,11 @@
-# Runs again with every change of values, so it must be safe to repeat.
+# An upgrade changes the Deployment only after this Job has completed. It runs again with every change of values, so it
+# must be safe to repeat.
 apiVersion: batch/v1
 kind: Job
 metadata:
   name: {{ .Release.Name }}-migrate
+  annotations:
+    helm.sh/hook: pre-install,pre-upgrade
 spec:
   backoffLimit: 2
   template:
