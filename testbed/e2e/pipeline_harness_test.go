@@ -26,7 +26,6 @@ func newPipeline(h *harness) pipeline {
 	h.login()
 	p := pipeline{newShell(h)}
 	h.must(os.CopyFS(p.dir, os.DirFS(filepath.Join(testbed.Root(), "examples", "pipeline"))))
-	h.editFile(p.path("chart/templates/migrate.yaml"), `backoffLimit: \d+`, "backoffLimit: 0") // so that it fails quickly
 	token := strings.TrimSpace(h.zae(0, "token", "create", "shop-ci", "--addon", "shop").Stdout)
 	home := h.TempDir()
 	p.export("HOME="+home, "XDG_CONFIG_HOME="+home, "ZAE_URL="+h.URL, "ZAE_TOKEN="+token, "IMAGE_TAG=1.0.0")

@@ -7,7 +7,7 @@ metadata:
   annotations:
     helm.sh/hook: pre-install,pre-upgrade
 spec:
-  backoffLimit: 2
+  backoffLimit: 0
   template:
     spec:
       restartPolicy: Never

@@ -22,6 +22,13 @@ spec:
                 name: {{ .Release.Name }}
           ports:
             - containerPort: 8080
+          # /healthz checks the database, which admits a new pod a moment after its start.
+          startupProbe:
+            httpGet:
+              path: /healthz
+              port: 8080
+            periodSeconds: 1
+            failureThreshold: 300
           readinessProbe:
             httpGet:
               path: /healthz
