@@ -159,11 +159,26 @@ func jobsOf(addon *v1alpha1.ZaentrumAddon) Operation {
 				exit += "; to end it and keep its changes: zae addon backup " + addon.Name + " --end-jobs"
 			}
 			isScheduled := i >= len(addon.Status.Jobs) // its run is not part of a change
-			if addon.Status.Backups != nil && !isScheduled {
+			if !isScheduled && canRollBackData(addon) {
 				exit += "; to end it and discard its changes: zae addon rollback " + addon.Name + " --with-data"
 			}
 			return Operation{Jobs, "is running the Job " + job.Name, exit}
 		}
 	}
 	return Operation{}
+}
+
+// canRollBackData reports whether the status names a backup of the revision that a rollback would restore.
+func canRollBackData(addon *v1alpha1.ZaentrumAddon) bool {
+	earlier := addon.Status.History
+	if len(earlier) > 0 && addon.BackupWait() == "" { // otherwise the rollback withdraws the change that waits
+		earlier = earlier[1:]
+	}
+	target := slices.IndexFunc(earlier, func(revision v1alpha1.Installation) bool { return revision.Ready })
+	backups := addon.Status.Backups
+	if target < 0 || backups == nil {
+		return false
+	}
+	isOfTarget := func(b *v1alpha1.Backup) bool { return b != nil && b.Revision == earlier[target].Revision }
+	return isOfTarget(backups.Last) || isOfTarget(backups.BeforeUpgrade)
 }

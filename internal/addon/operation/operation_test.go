@@ -103,3 +103,31 @@ func TestCheck_RefusalPrecedesWaitAndNamesItsExit(t *testing.T) {
 		t.Errorf("got verdict %d: %v", b.Verdict, b)
 	}
 }
+
+func TestCurrent_SuggestsRollbackWithDataOnlyWithBackup(t *testing.T) {
+	type backups = v1alpha1.AddonBackups
+	of := func(revision int64) *v1alpha1.Backup { return &v1alpha1.Backup{Revision: revision} }
+	for name, tc := range map[string]struct {
+		backups *backups
+		waits   bool
+		want    bool
+	}{
+		"no repository":                    {nil, false, false},
+		"no backup yet":                    {&backups{}, false, false},
+		"no backup for the waiting change": {&backups{Task: "notes-1"}, true, false},
+		"only of the deployed revision":    {&backups{Last: of(2)}, false, false},
+		"of the previous revision":         {&backups{Last: of(1)}, false, true},
+		"from before the upgrade":          {&backups{Last: of(2), BeforeUpgrade: of(1)}, false, true},
+		"from before the waiting change":   {&backups{Last: of(2)}, true, true},
+	} {
+		addon := installed(causes[Jobs]...)
+		if tc.waits {
+			addon = installed(slices.Concat(causes[Jobs], causes[BackupHold])...)
+		}
+		addon.Status.History = []v1alpha1.Installation{{Revision: 2, Ready: true}, {Revision: 1, Ready: true}}
+		addon.Status.Backups = tc.backups
+		if exit := jobsOf(addon).Exit; strings.Contains(exit, "--with-data") != tc.want {
+			t.Errorf("%s: got %q, want the suggestion: %t", name, exit, tc.want)
+		}
+	}
+}
