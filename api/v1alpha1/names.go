@@ -50,6 +50,9 @@ const (
 	AnnotationReplan = "zaentrum.io/replan"
 	// AnnotationValuesChecksum on pod templates is the SHA-256 of the merged values.
 	AnnotationValuesChecksum = "zaentrum.io/values-checksum"
+	// AnnotationVariables on a pod template has the version of its variables from each ConfigMap and Secret. On those
+	// objects, it has that version for each Deployment. No version is derived from their data.
+	AnnotationVariables = "zaentrum.io/variables"
 	// AnnotationApplied on an applied object is the digest of what was applied, without Secret data.
 	AnnotationApplied = "zaentrum.io/applied"
 	// AnnotationRun on a Job is a digest of its inputs. The Job runs again when the digest changes.

@@ -170,14 +170,14 @@ func TestOutput_PlanAndDiffAgree(t *testing.T) {
 	}
 
 	write("zaentrum.io/addon", "zaentrum.io/roles: staff, zaentrum.io/addon", "light", "dark")
-	h.checkOutput(h.zae(0, "addon", "diff", "wiki", "--chart", dir, "-o", "markdown"), "is not applied.*--role staff", "keeps the old variables from ConfigMap/settings")
+	h.checkOutput(h.zae(0, "addon", "diff", "wiki", "--chart", dir, "-o", "markdown"), "is not applied.*--role staff", "replaces its pods: variables")
 	plan := s.screen("zae addon upgrade wiki --chart ./wiki --yes")
 	wait.For(h, "the ConfigMap is updated", func() error { return wait.Equal(h.get("configmap/settings", ".data.THEME"), "dark") })
-	for _, hint := range regexp.MustCompile(`(?:afterwards, run|to apply it): (.*)`).FindAllStringSubmatch(plan, -1) {
+	for _, hint := range regexp.MustCompile(`to apply it: (.*)`).FindAllStringSubmatch(plan, -1) {
 		h.waitPhase("wiki", "Ready")
 		s.screen(hint[1])
 	}
-	wait.For(h, "the hints restart the pods and apply the role", func() error {
+	wait.For(h, "the pods are replaced, and the hint applies the role", func() error {
 		return errors.Join(
 			wait.NotEqual(h.get("deploy/web", ".metadata.generation"), "1"),
 			wait.Equal(h.get("zaddon/wiki", ".status.route.roles[0]"), "staff"),

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/engine/variables"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/apply/health"
 	"zaentrum.io/zae/internal/kube/apply/object"
@@ -74,6 +75,7 @@ func (e *Engine) dryRun(ctx context.Context, r Request, owner apply.Owner, p *Pr
 		}
 	}
 	omitScheduleFields(p.Changeset)
+	p.Changeset.Changes = variables.OmitAnnotations(p.Changeset.Changes)
 	return nil
 }
 

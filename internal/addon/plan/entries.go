@@ -83,7 +83,7 @@ func (s *Summary) addStoredEffect(p *v1alpha1.Plan, m message) {
 		e.Place = PlaceAlert
 	case e.isWiring() && allNew:
 		e.Place = PlaceDetail
-	case row != nil && m.ID != v1alpha1.DetailStaleEnv:
+	case row != nil:
 		e.Place = PlaceRow
 		row.addEffect(m.PlanDetail)
 	}

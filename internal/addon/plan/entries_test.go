@@ -2,16 +2,12 @@ package plan_test
 
 import (
 	"slices"
-	"strings"
 	"testing"
-
-	"sigs.k8s.io/yaml"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/chart"
-	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 func entriesWithID(p *v1alpha1.Plan, id string) []plan.Entry {
@@ -123,43 +119,6 @@ func TestEntries_SuggestedRouteOnlyRestricts(t *testing.T) {
 	}
 }
 
-func TestAddChanges_StaleVariables(t *testing.T) {
-	t.Parallel()
-	var web manifest.Object
-	err := yaml.Unmarshal([]byte(`{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {template: {spec: {
-  initContainers: [{envFrom: [{secretRef: {name: init}}]}], containers: [
-  {envFrom: [{configMapRef: {name: all}}], env: [{name: A, valueFrom: {secretKeyRef: {name: one, key: a}}}]}]}}}}`), &web.Tree)
-	if err != nil {
-		t.Fatal(err)
-	}
-	change := func(id, field string) plan.Change {
-		kind, name, _ := strings.Cut(id, "/")
-		return plan.Change{Ref: v1alpha1.ObjectRef{Kind: kind, Name: name}, Fields: []string{field}}
-	}
-	for name, tc := range map[string]struct {
-		changes []plan.Change
-		want    int
-	}{
-		"envFrom":             {[]plan.Change{change("ConfigMap/all", "data.x")}, 1},
-		"a used key":          {[]plan.Change{change("Secret/one", "data.a")}, 1},
-		"an init container":   {[]plan.Change{change("Secret/init", "data.x")}, 1},
-		"a key in brackets":   {[]plan.Change{change("Secret/one", "data[a]")}, 1},
-		"envFrom in brackets": {[]plan.Change{change("ConfigMap/all", "data[x.y]")}, 1},
-		"all data":            {[]plan.Change{change("ConfigMap/all", "data")}, 1},
-		"another object":      {[]plan.Change{change("ConfigMap/other", "data.x")}, 0},
-		"another key":         {[]plan.Change{change("Secret/one", "data.b")}, 0},
-		"a label":             {[]plan.Change{change("ConfigMap/all", "metadata.labels.x")}, 0},
-		"with scaling":        {[]plan.Change{change("ConfigMap/all", "data.x"), change("Deployment/web", "spec.replicas")}, 1},
-		"new pods":            {[]plan.Change{change("ConfigMap/all", "data.x"), change("Deployment/web", "spec.template.spec.volumes")}, 0},
-	} {
-		p := &v1alpha1.Plan{}
-		plan.AddChanges(p, tc.changes, manifest.Set{web})
-		if got := entriesWithID(p, v1alpha1.DetailStaleEnv); len(got) != tc.want {
-			t.Errorf("%s: got %+v, want %d entries", name, got, tc.want)
-		}
-	}
-}
-
 func TestEntries_PlaceOfAnEffect(t *testing.T) {
 	t.Parallel()
 	type detail = v1alpha1.PlanDetail
@@ -170,7 +129,6 @@ func TestEntries_PlaceOfAnEffect(t *testing.T) {
 		want         string
 	}{
 		"new pods":                       {detail{ID: v1alpha1.DetailRollout, Object: web}, false, plan.PlaceRow},
-		"stale variables":                {detail{ID: v1alpha1.DetailStaleEnv, Object: web}, false, plan.PlaceNote},
 		"downtime":                       {detail{ID: v1alpha1.DetailPodsStopped, Object: web}, false, plan.PlaceAlert},
 		"an earlier secret":              {detail{ID: v1alpha1.DetailSecretReturns, Path: "token"}, false, plan.PlaceAlert},
 		"a generated input":              {detail{ID: v1alpha1.DetailGenerated, Path: "key"}, true, plan.PlaceNote},

@@ -4,7 +4,11 @@ import { isOlder } from './reference'
 
 export const nameOf = (o: ObjectRef) => `${o.kind}/${o.name}`
 
-export const checksumField = 'spec.template.metadata.annotations[zaentrum.io/values-checksum]'
+/** The annotations with which the operator replaces pods. Their values are always masked. */
+export const rolloutFields = [
+  'spec.template.metadata.annotations[zaentrum.io/values-checksum]',
+  'spec.template.metadata.annotations[zaentrum.io/variables]',
+]
 
 export function shortField(path: string): string {
   return path.replace(/^spec\.(template\.(spec\.)?)?/, '')

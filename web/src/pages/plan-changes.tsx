@@ -1,6 +1,6 @@
 import type { ObjectDiff, ObjectRef, Plan, PlanRow, PlanSummary } from '../api/types'
 import { countBlockers } from '../flow/plan-errors'
-import { checksumField, nameOf, shortField, sortObjects } from '../flow/plan-rows'
+import { nameOf, rolloutFields, shortField, sortObjects } from '../flow/plan-rows'
 import { count, Fold } from '../ui'
 import { sanitize } from '../ui/text'
 import { FieldDiffs } from './diff'
@@ -68,9 +68,8 @@ function Objects({ rows, plan, diff }: { rows: PlanRow[]; plan: Plan; diff: Obje
 function Change({ row, plan, diff }: { row: PlanRow; plan: Plan; diff: ObjectDiff | undefined }) {
   // The operations of a refused plan are not colored, since none of them will run.
   const inactive = countBlockers(plan) > 0 && row.op !== 'refused'
-  // The checksum is always masked.
   const fields = (diff?.fields ?? [])
-    .filter((f) => f.path !== checksumField)
+    .filter((f) => !rolloutFields.includes(f.path))
     .map((f) => ({ ...f, path: shortField(f.path) }))
   // The reason summarizes the same fields.
   const reason =

@@ -4,6 +4,7 @@ package object
 
 import (
 	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -87,3 +88,17 @@ var camelCase = lazy.Regexp(`^[A-Za-z]{1,64}$`)
 
 // SafeReason returns reason if it is a single word, and "" if it is free text, which could quote a value.
 func SafeReason(reason string) string { return camelCase().FindString(reason) }
+
+// LastContainerChange returns when one of a pod's containers last started or exited, or else when the pod was created.
+func LastContainerChange(p *corev1.Pod) time.Time {
+	times := []time.Time{p.CreationTimestamp.Time}
+	for _, c := range slices.Concat(p.Status.InitContainerStatuses, p.Status.ContainerStatuses) {
+		if running := c.State.Running; running != nil {
+			times = append(times, running.StartedAt.Time)
+		}
+		if terminated := c.State.Terminated; terminated != nil {
+			times = append(times, terminated.FinishedAt.Time)
+		}
+	}
+	return slices.MaxFunc(times, time.Time.Compare)
+}

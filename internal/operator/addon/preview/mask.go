@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
@@ -40,6 +41,10 @@ func (m *masker) isPublic(path string) bool { return m.public[path] != nil && !m
 
 // path masks everything after the longest public prefix, because keys can derive from secrets too.
 func (m *masker) path(path string) string {
+	if path == plan.VariablesField { // the operator adds it to the render
+		return path
+	}
+
 	suffix := ""
 	for !m.isPublic(path) {
 		end := strings.LastIndexAny(path, ".[")
