@@ -232,3 +232,27 @@ func TestPodWatch_OptionalPermission(t *testing.T) {
 		t.Errorf("logged %d times", n)
 	}
 }
+
+func TestPodWatch_ReportsAnUnreadyPodOnce(t *testing.T) {
+	t.Parallel()
+	const reason = "the new pod is running but not ready"
+	h := newFixture(t)
+	h.create(h.example(), v1alpha1.PhaseInstalling)
+	d := h.startRollout("example")
+	h.waitComponent("example", v1alpha1.PhaseInstalling, "0 of 1 pods available")
+
+	h.clock.step(time.Minute)
+	p := h.pod("example-1-a", "ReplicaSet", "example-1", "u", d.Spec.Template)
+	started := &corev1.ContainerStateRunning{StartedAt: metav1.NewTime(p.CreationTimestamp.Add(time.Minute))}
+	p.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: p.Spec.Containers[0].Name, State: corev1.ContainerState{Running: started}}}
+	h.must(h.Status().Update(t.Context(), p))
+	h.waitMessage("example", v1alpha1.PhaseInstalling, "Deployment/example: "+reason)
+	h.waitFor("the event", func() bool { return len(h.eventsOf("example", "NotReady")) == 1 })
+
+	writes := len(h.api.of("zaentrumaddons/example/status"))
+	h.clock.step(time.Minute)
+	h.waitReconciled("example")
+	if n := len(h.api.of("zaentrumaddons/example/status")) - writes; n > 0 {
+		t.Errorf("got %d more status writes for the same wait", n)
+	}
+}

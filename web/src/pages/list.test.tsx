@@ -68,6 +68,20 @@ describe('addon list', () => {
     ])
   })
 
+  it('names the cause that a rollout waits for, rather than the progress of another component', async () => {
+    const component = { kind: 'Deployment', ready: 1, desired: 1 }
+    instance.put('shop', {
+      phase: 'Installing',
+      components: [
+        { ...component, name: 'web', reason: 'old pods left: 1', rollingOut: true },
+        { ...component, name: 'worker', reason: 'the new pod is running but not ready', code: 'NotReady' },
+      ],
+    })
+    visit(instance, { page: 'list' })
+    await screen.findByRole('link', { name: 'shop' })
+    expect(row('shop').textContent).toContain('worker: the new pod is running but not ready')
+  })
+
   it('tells two copies of a chart apart by their names', async () => {
     instance.addresses = ['shop', 'shop-staging'].map((name) => ({
       name,

@@ -242,7 +242,9 @@ const AddonRow = memo(function AddonRow({ addon, seen, problems, outage, down, o
   const titleIsName = title.toLowerCase() === addon.name
   const subtitle = [titleIsName ? '' : addon.name, addon.address].filter(Boolean).join(' · ')
   const { isAdmin } = useServices()
-  const progress = addon.phase === 'Installing' ? addon.components.find((c) => c.reason && !c.failing) : undefined
+  const waiting = addon.phase === 'Installing' ? addon.components.filter((c) => c.reason && !c.failing) : []
+  // A cause says more than the count of another component's pods.
+  const progress = waiting.find((c) => !c.rollingOut) ?? waiting[0]
   const change = latest(lastRevision(addon), seen)
   return (
     <li className={outage ? 'list-row list-outage' : 'list-row'} data-name={addon.name}>

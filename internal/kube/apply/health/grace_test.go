@@ -43,7 +43,7 @@ conditions: [{type: Progressing, status: "True", reason: NewReplicaSetAvailable,
 		recheck time.Duration
 	}{
 		"scale down":                {scaled(1, 2, 2), pods{old, old}, health.Ready, "", 0},
-		"scale up":                  {scaled(2, 2, 1), pods{old, created(29, notReady)}, health.Installing, "1 of 2 pods available", 9 * time.Minute},
+		"scale up":                  {scaled(2, 2, 1), pods{old, created(29, notReady)}, health.Installing, "the new pod is running but not ready", 9 * time.Minute},
 		"scale up, pod not cached":  {scaled(2, 2, 1), pods{old}, health.Installing, "1 of 2 pods available", 0},
 		"scale up, no node yet":     {scaled(2, 2, 1), pods{old, created(29, unschedulableStatus("1 Insufficient cpu"))}, health.Installing, "not enough cpu", 9 * time.Minute},
 		"scale up, deadline passed": {scaled(2, 2, 1), pods{old, created(20, notReady)}, health.Degraded, "not ready", 0},

@@ -134,6 +134,7 @@ func TestAssess_PodProblems(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			live := applytest.Parse(t, deployment("d", "replicas: 1", rolling))
 			p := pod(t, tc.status)
+			p.CreationTimestamp = metav1.NewTime(now)
 			for which, p := range map[string]*corev1.Pod{"as it is": p, "slim": health.SlimPod(p), "slim twice": health.SlimPod(health.SlimPod(p))} {
 				h := health.Assess(live, []*corev1.Pod{p}, health.Recorded{}, now)
 				if c := h.Components[0]; h.State != tc.state || h.Reason+h.Advice != "Deployment/d: "+tc.reason || c.Reason != tc.reason {

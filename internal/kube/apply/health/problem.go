@@ -24,6 +24,8 @@ type Diagnosis struct {
 const (
 	CodePullFailed = "ImagePullBackOff"
 	CodeCrashLoop  = "CrashLoopBackOff"
+	// CodeNotReady marks a rollout that waits for a new pod which runs. That is not a failure before the progress deadline.
+	CodeNotReady = "NotReady"
 	// CodeScaledToZero marks a Deployment behind the primary Service that has no replicas, although its chart did not ask for that.
 	CodeScaledToZero = "ScaledToZero"
 )

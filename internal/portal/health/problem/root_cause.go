@@ -31,7 +31,7 @@ func rankOf(c v1alpha1.Component) causeRank {
 	switch {
 	case c.Ready > 0:
 		return rankServing
-	case c.Code == "":
+	case c.Code == "", c.Code == health.CodeNotReady:
 		return rankUnready
 	case c.Code == health.CodeCrashLoop:
 		return rankCrashes
