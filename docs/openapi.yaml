@@ -1002,6 +1002,10 @@ components:
         addonUID:
           description: AddonUID distinguishes addons that had the same name.
           type: string
+        appVersion:
+          description: AppVersion is the application's version in that revision. Older
+            backups have none.
+          type: string
         beforeLoss:
           description: BeforeLoss is set if one of its databases had lost its data,
             and had not been restored since. It is the ID of the last backup before

@@ -31,6 +31,9 @@ type Backup struct {
 	Version string `json:"version,omitempty"`
 	// +optional
 	Revision int64 `json:"revision,omitempty"`
+	// AppVersion is the application's version in that revision. Older backups have none.
+	// +optional
+	AppVersion string `json:"appVersion,omitempty"`
 	// Sequence orders the backups of one addon even if the clock was wrong. Older backups have none.
 	// +optional
 	Sequence int64 `json:"sequence,omitempty"`

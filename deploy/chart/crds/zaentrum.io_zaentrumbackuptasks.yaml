@@ -192,6 +192,10 @@ spec:
                   addonUID:
                     description: AddonUID distinguishes addons that had the same name.
                     type: string
+                  appVersion:
+                    description: AppVersion is the application's version in that revision.
+                      Older backups have none.
+                    type: string
                   beforeLoss:
                     description: |-
                       BeforeLoss is set if one of its databases had lost its data, and had not been restored since. It is the ID of the last
@@ -301,6 +305,10 @@ spec:
                     addonUID:
                       description: AddonUID distinguishes addons that had the same
                         name.
+                      type: string
+                    appVersion:
+                      description: AppVersion is the application's version in that
+                        revision. Older backups have none.
                       type: string
                     beforeLoss:
                       description: |-
@@ -467,6 +475,10 @@ spec:
                       addonUID:
                         description: AddonUID distinguishes addons that had the same
                           name.
+                        type: string
+                      appVersion:
+                        description: AppVersion is the application's version in that
+                          revision. Older backups have none.
                         type: string
                       beforeLoss:
                         description: |-

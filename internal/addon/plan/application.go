@@ -73,6 +73,15 @@ func AppVersion(appImage, chartAppVersion string) string {
 	return cmp.Or(tag, chartAppVersion)
 }
 
+// DeployedAppVersion returns the application's version in an addon's newest revision, or "".
+func DeployedAppVersion(a *v1alpha1.ZaentrumAddon) string {
+	if len(a.Status.History) == 0 {
+		return ""
+	}
+	deployed := &a.Status.History[0]
+	return AppVersion(deployed.AppImage, deployed.AppVersion)
+}
+
 // AddImageWarnings reports a downgrade of the application, and a chosen tag that is older than the chart's default.
 func AddImageWarnings(p *v1alpha1.Plan) {
 	if warning := downgradeWarning(p, nil); warning != "" {

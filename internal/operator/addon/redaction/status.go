@@ -33,7 +33,7 @@ var safeFields = sets.New(
 	// Copies of the spec, the annotations and the metadata of values Secrets, which are compared with their source.
 	"AppliedChart", "ValuesSource", "ValuesSecret", "Route", "RouteStatus", "Plan.Adopt", "Plan.Replan", "Installation.ChangedBy",
 	// Chart content that is limited elsewhere, or must remain valid JSON.
-	"Installation.ChartVersion", "Backup.Version", "Plan.ValuesSchema", "Plan.ValuesOutline",
+	"Installation.ChartVersion", "Backup.Version", "Backup.AppVersion", "Plan.ValuesSchema", "Plan.ValuesOutline",
 )
 
 // chartFields lists the fields with public chart metadata. They are cleaned and shortened but not searched for secrets,

@@ -111,7 +111,7 @@ func init() {
 	for _, field := range []string{"Kind", "Name", "ValuesKey", "TargetPath"} {
 		notRedacted["Plan.Kept.ValuesFrom."+field] = "copied from the removed addon's spec; a new addon references it"
 	}
-	for _, field := range []string{"ID", "Addon", "Cause", "Version", "Installation", "AddonUID", "BeforeLoss"} {
+	for _, field := range []string{"ID", "Addon", "Cause", "Version", "AppVersion", "Installation", "AddonUID", "BeforeLoss"} {
 		notRedacted["Backups.ShrunkFrom."+field] = "identifies the backup"
 		notRedacted["Backups.Last."+field] = "identifies the backup"
 		notRedacted["Backups.BeforeUpgrade."+field] = "identifies the backup"

@@ -13,15 +13,6 @@ import (
 	"zaentrum.io/zae/internal/base/imageref"
 )
 
-// appVersion returns the version of the deployed application, or "".
-func appVersion(a *v1alpha1.ZaentrumAddon) string {
-	if len(a.Status.History) == 0 {
-		return ""
-	}
-	deployed := &a.Status.History[0]
-	return plan.AppVersion(deployed.AppImage, deployed.AppVersion)
-}
-
 // imageUpdates checks the images of the deployed addons. It omits those that are known to be the newest.
 func (s *Service) imageUpdates(ctx context.Context, all []*v1alpha1.ZaentrumAddon) []apitype.ImageUpdate {
 	ctx, cancel := context.WithTimeout(ctx, versionsTimeout)

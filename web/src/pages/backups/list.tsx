@@ -6,6 +6,7 @@ import { useServices } from '../../services'
 import { Ago, Button, Card, Skeleton, Table, useNow } from '../../ui'
 import { formatBytes } from '../../ui/bytes'
 import { sanitize } from '../../ui/text'
+import { AppVersion } from '../chart-facts'
 import { ErrorNotice, PageHeader, backToList } from '../common'
 import { FollowedTask, TaskProgress } from './progress'
 import { RestoreButton } from './restore'
@@ -33,7 +34,12 @@ export default function BackupsPage({ name }: { name: string | undefined }) {
     Origin: originOf,
     Time: (b: Backup) => <Ago at={b.time} now={now} />,
     Cause: (b: Backup) => (causes[b.cause ?? 'Request'] ?? sanitize(b.cause ?? '')) + (b.live ? ', live' : ''),
-    Version: (b: Backup) => sanitize(b.version ?? ''),
+    Version: (b: Backup) => (
+      <>
+        {sanitize(b.version ?? '')}
+        <AppVersion version={b.appVersion} />
+      </>
+    ),
     Size: (b: Backup) => <span className="nowrap">{formatBytes(b.bytes)}</span>,
     Data: (b: Backup) => (
       <>
