@@ -785,6 +785,9 @@ components:
           type: string
         after:
           $ref: '#/components/schemas/AuditState'
+        appVersion:
+          description: The application's version in the plan that was installed.
+          type: string
         before:
           $ref: '#/components/schemas/AuditState'
           description: The state before the write. Omitted if the addon did not exist
@@ -803,6 +806,11 @@ components:
         deletesData:
           description: Whether the plan for a service deletes data.
           type: boolean
+        effect:
+          description: 'The step of a reviewed change to an addon: proposed (stored
+            and planned, but not deployed), withdrawn or installed. Omitted for any
+            other write.'
+          type: string
         id:
           description: Later entries have higher ids.
           type: integer
@@ -823,6 +831,13 @@ components:
           description: The revision that the write restores, or plans to restore if
             it leaves the addon suspended.
           type: integer
+        secretsSetAgain:
+          description: The sorted paths of the secret inputs that had a stored value,
+            and were stored again. The API server cannot read Secrets, so only the
+            addon's history reports whether their values changed.
+          items:
+            type: string
+          type: array
         status:
           type: integer
         subject:

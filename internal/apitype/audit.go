@@ -57,11 +57,26 @@ type AuditChanges struct {
 	After  *AuditState `json:"after,omitempty"`
 	// The sorted paths of the inputs or spec fields that were added, removed or changed.
 	Changed []string `json:"changed,omitempty"`
+	// The sorted paths of the secret inputs that had a stored value, and were stored again. The API server cannot read Secrets, so
+	// only the addon's history reports whether their values changed.
+	SecretsSetAgain []string `json:"secretsSetAgain,omitempty"`
+	// The step of a reviewed change to an addon: proposed (stored and planned, but not deployed), withdrawn or installed.
+	// Omitted for any other write.
+	Effect string `json:"effect,omitempty"`
+	// The application's version in the plan that was installed.
+	AppVersion string `json:"appVersion,omitempty"`
 	// The revision that the write restores, or plans to restore if it leaves the addon suspended.
 	RollbackTo int64 `json:"rollbackTo,omitempty"`
 	// Why the server acted, for a write that it made by itself, or the backup task that the write affects.
 	Note string `json:"note,omitempty"`
 }
+
+// The values of AuditChanges.Effect.
+const (
+	AuditProposed  = "proposed"
+	AuditWithdrawn = "withdrawn"
+	AuditInstalled = "installed"
+)
 
 // AuditState is an addon's state before or after a write.
 type AuditState struct {

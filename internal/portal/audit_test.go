@@ -134,12 +134,16 @@ func TestAudit_LifecycleOmitsValues(t *testing.T) {
 		entry("patchAddonChart", "failed", "cluster-failed", 502, &third, nil),
 		entry("createAddonChart", "refused", "invalid", 400, nil, nil),
 		entry("installAddonChart", "done", "", 202, second, &third),
-		entry("patchAddonChart", "done", "", 202, first, second, "a.key", "b.url", "empty", "list", "new", "worker.replicas"),
+		entry("patchAddonChart", "done", "", 202, first, second, "b.url", "empty", "list", "new", "worker.replicas"),
 		entry("createAddonChart", "done", "", 202, nil, first, "a.key", "b.url", "empty", "list", "worker.level", "worker.replicas"),
 	}
 	want[0].Summary, want[3].Summary = "values kept", "applies version 1.3.0"
-	want[4].Summary = "version 1.2.0 to 1.3.0; changed: a.key, b.url, empty, list, new, worker.replicas"
-	want[5].Summary = "chart " + exampleRef + " 1.2.0; changed: a.key, b.url, empty, list, worker.level, worker.replicas"
+	want[3].Effect = apitype.AuditInstalled
+	want[4].Effect = apitype.AuditProposed
+	want[4].SecretsSetAgain = []string{"a.key"}
+	want[4].Summary = "proposed version 1.2.0 to 1.3.0; would change: b.url, empty, list, new, worker.replicas; secrets set again: a.key"
+	want[5].Effect = apitype.AuditProposed
+	want[5].Summary = "proposed chart " + exampleRef + " 1.2.0; would change: a.key, b.url, empty, list, worker.level, worker.replicas"
 	if diff := cmp.Diff(want, got.Entries, cmpopts.IgnoreFields(apitype.AuditEntry{}, "ID", "Time", "Trace")); diff != "" {
 		t.Error(diff)
 	}

@@ -165,6 +165,15 @@ func TestServices_MigrationNeedsConfirmation(t *testing.T) {
 	if e := log.Entries[0]; e.Addon != "" || e.Outcome != "done" || log.Entries[1].Outcome != "dry-run" || !cmp.Equal(e.AuditChanges, want) {
 		t.Errorf("audit log: %+v", log.Entries[:2])
 	}
+	for i, want := range []string{
+		"changed: external.secretName, mode; deletes data",
+		"would change: external.secretName, mode; would delete data", // the dry run
+		"would change: external.secretName, mode; would delete data", // the refusal
+	} {
+		if e := log.Entries[i]; e.Summary != want {
+			t.Errorf("the %s entry has the summary %q, want %q", e.Outcome, e.Summary, want)
+		}
+	}
 	if !log.Entries[1].Superseded || log.Entries[2].Superseded {
 		t.Errorf("want only the dry run to be superseded: %+v", log.Entries[1:3])
 	}

@@ -36,7 +36,7 @@ func TestViewer_CLI(t *testing.T) {
 		{5, "addon diff viewed --set motto=other", "viewer role"},
 		{5, "addon logs viewed", "viewer role"},
 		{5, "addon suspend viewed", "viewer role"},
-		{0, "audit viewed", "changed: motto"},
+		{0, "audit viewed", "would change: motto"},
 		{0, "audit --limit 1", "forbidden"},
 		{0, "audit --since 1ns", "no audit entries"},
 	} {

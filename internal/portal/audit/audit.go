@@ -68,6 +68,8 @@ type Entry struct {
 	userEvent bool
 	changes   apitype.AuditChanges
 	before    map[string]any // plain values, used to compute changed paths and never stored
+
+	secretsBefore map[string]apitype.SecretRef
 }
 
 type entryKey struct{}
@@ -203,6 +205,15 @@ func (a *Logger) writeLog(ctx context.Context, n *Entry) {
 	if c := n.changes; len(c.Changed) > 0 {
 		attrs = append(attrs, slog.Any("changed", c.Changed))
 	}
+	if c := n.changes; len(c.SecretsSetAgain) > 0 {
+		attrs = append(attrs, slog.Any("secretsSetAgain", c.SecretsSetAgain))
+	}
+	if c := n.changes; c.Effect != "" {
+		attrs = append(attrs, slog.String("effect", c.Effect))
+	}
+	if c := n.changes; c.AppVersion != "" {
+		attrs = append(attrs, slog.String("appVersion", c.AppVersion))
+	}
 	if c := n.changes; c.RollbackTo != 0 {
 		attrs = append(attrs, slog.Int64("rollbackTo", c.RollbackTo))
 	}
@@ -301,8 +312,8 @@ func (a *Logger) List(c *httpx.Call, _ httpx.Empty) (apitype.Audit, error) {
 			return out, fmt.Errorf("cannot decode the changes of audit entry %d", e.ID)
 		}
 
-		wire.Action = actionOf(e.Verb)
-		wire.Summary = summarize(wire.AuditChanges)
+		wire.Action = actionOf(wire)
+		wire.Summary = summarize(wire)
 		if n := len(out.Entries); n > 0 {
 			wire.Superseded = isDryRunOf(wire, out.Entries[n-1])
 		}

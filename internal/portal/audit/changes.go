@@ -5,8 +5,10 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
@@ -14,25 +16,53 @@ import (
 
 // SetBefore records the addon's state before the write. An addon without a UID does not exist yet.
 func (entry *Entry) SetBefore(a *v1alpha1.ZaentrumAddon) {
-	entry.changes.Before, entry.before = nil, nil
+	entry.changes.Before = nil
+	entry.before = nil
+	entry.secretsBefore = nil
 	if a != nil && a.UID != "" {
-		entry.changes.Before, entry.before = stateWithoutValues(a), cluster.Values(a)
+		entry.changes.Before = stateWithoutValues(a)
+		entry.before = cluster.Values(a)
+		entry.secretsBefore = cluster.SecretRefs(a.Spec.ValuesFrom)
 	}
 }
 
-// SetAfter records the addon's state after the write. The paths in secrets always count as changed.
-func (entry *Entry) SetAfter(a *v1alpha1.ZaentrumAddon, secrets []string) {
+// SetAfter records the addon's state after the write, and the write's effect, which may be empty.
+func (entry *Entry) SetAfter(a *v1alpha1.ZaentrumAddon, effect string) {
 	entry.changes.After = stateWithoutValues(a)
-	changed := append(ChangedPaths(entry.before, cluster.Values(a)), secrets...)
-	if entry.changes.Before != nil {
-		for _, path := range entry.changes.Before.SecretInputs {
-			if !slices.Contains(entry.changes.After.SecretInputs, path) {
-				changed = append(changed, path)
-			}
-		}
+	entry.changes.Effect = effect
+	if p := a.Status.Plan; p != nil && effect == apitype.AuditInstalled {
+		entry.changes.AppVersion = plan.AppVersion(p.AppImage, p.Chart.AppVersion)
 	}
+
+	changed, setAgain := compareSecrets(a.Name, entry.secretsBefore, cluster.SecretRefs(a.Spec.ValuesFrom))
+	changed = append(changed, ChangedPaths(entry.before, cluster.Values(a))...)
 	slices.Sort(changed)
 	entry.changes.Changed = truncatePaths(slices.Compact(changed))
+	entry.changes.SecretsSetAgain = truncatePaths(setAgain)
+}
+
+// compareSecrets returns the secret inputs whose source differs. Those that only moved between the addon's own values
+// Secrets may have the same value, and are returned in setAgain, sorted.
+func compareSecrets(addon string, before, after map[string]apitype.SecretRef) (changed, setAgain []string) {
+	isStored := func(ref apitype.SecretRef) bool {
+		return strings.HasPrefix(ref.Name, v1alpha1.ValuesSecretPrefix(addon))
+	}
+	for _, path := range slices.Sorted(maps.Keys(after)) {
+		if before[path] == after[path] {
+			continue
+		}
+		if isStored(before[path]) && isStored(after[path]) {
+			setAgain = append(setAgain, path)
+		} else {
+			changed = append(changed, path)
+		}
+	}
+	for path := range before {
+		if _, kept := after[path]; !kept {
+			changed = append(changed, path)
+		}
+	}
+	return changed, setAgain
 }
 
 // SetKept records what outlives a deleted addon.

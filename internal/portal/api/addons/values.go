@@ -38,10 +38,6 @@ type secretChanges struct {
 	clear []string
 }
 
-func (in secretChanges) paths() []string {
-	return slices.Concat(slices.Sorted(maps.Keys(in.set)), slices.Sorted(maps.Keys(in.refs)), in.clear)
-}
-
 // newSecretChanges validates a request's secret inputs. Errors never quote a value, or a malformed path, which could be
 // a misplaced value.
 func newSecretChanges(addon string, set map[string]string, refs map[string]apitype.SecretRef, clear []string) (secretChanges, error) {
