@@ -2664,10 +2664,20 @@ components:
       description: Install is a revision that differs from the previous one in chart,
         values or valuesFrom.
       properties:
+        appVersion:
+          description: 'The application''s version: the tag of its image if the chart
+            has the input image.tag, or else the chart''s appVersion.'
+          type: string
         changedBy:
           description: The user who installed the revision, or the field manager of
             a change that was not made through the API.
           type: string
+        changedSecrets:
+          description: The secret inputs that have another source than in the previous
+            revision, and another value.
+          items:
+            type: string
+          type: array
         changes:
           description: What differs from the next older revision in the list, without
             any value.
@@ -2692,6 +2702,10 @@ components:
           description: 'Whether the revision was healthy: its rollout finished and
             its Jobs completed.'
           type: boolean
+        restoredBackup:
+          description: The ID of the backup that this revision restored, if it was
+            deployed by a restore.
+          type: string
         revision:
           description: A number that increases with each revision and never changes.
           type: integer
@@ -2704,6 +2718,12 @@ components:
             $ref: '#/components/schemas/SecretRef'
           description: The source of each secret input.
           type: object
+        unchangedSecrets:
+          description: The secret inputs that have another source than in the previous
+            revision, but the same value.
+          items:
+            type: string
+          type: array
         values:
           type: object
         valuesFrom:

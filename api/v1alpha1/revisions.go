@@ -84,6 +84,9 @@ func (i *Installation) SameValues(other *Installation) bool {
 	return i.ValuesDigest != "" && i.ValuesDigest == other.ValuesDigest
 }
 
+// Follows reports whether the revision directly replaced other. A trimmed history can have gaps.
+func (i *Installation) Follows(other *Installation) bool { return i.Revision == other.Revision+1 }
+
 // NumberRevisions numbers the entries of a history that have no revision yet, counting up from the oldest. zae calls it
 // on every read, so history stored by an earlier zae version gets the same numbers that the operator later persists.
 func NumberRevisions(history []Installation) {

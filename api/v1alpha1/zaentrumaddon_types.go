@@ -390,6 +390,15 @@ type Installation struct {
 	// +listType=atomic
 	Sources []RevisionSource `json:"sources,omitempty"`
 
+	// ChangedSecrets and UnchangedSecrets list the secret inputs that have another source than in the previous revision, by
+	// whether their value differs. An input is in neither list if its previous value could not be read.
+	// +optional
+	// +listType=atomic
+	ChangedSecrets []string `json:"changedSecrets,omitempty"`
+	// +optional
+	// +listType=atomic
+	UnchangedSecrets []string `json:"unchangedSecrets,omitempty"`
+
 	// Route is the last route that was deployed with this revision. A rollback compares it with the current route, but does
 	// not restore it. It is omitted if an earlier release recorded the revision.
 	// +optional
@@ -424,6 +433,10 @@ type Installation struct {
 	// RollbackTo is the revision that this one restored, if it was deployed by a rollback.
 	// +optional
 	RollbackTo int64 `json:"rollbackTo,omitempty"`
+
+	// RestoredBackup is the ID of the backup that this revision restored, if it was deployed by a restore.
+	// +optional
+	RestoredBackup string `json:"restoredBackup,omitempty"`
 
 	// InstalledAt is when the revision was first applied.
 	InstalledAt metav1.Time `json:"installedAt"`

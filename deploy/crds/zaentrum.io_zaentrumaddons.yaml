@@ -1104,6 +1104,14 @@ spec:
                         through the API, or else the field manager that wrote the
                         spec.
                       type: string
+                    changedSecrets:
+                      description: |-
+                        ChangedSecrets and UnchangedSecrets list the secret inputs that have another source than in the previous revision, by
+                        whether their value differs. An input is in neither list if its previous value could not be read.
+                      items:
+                        type: string
+                      type: array
+                      x-kubernetes-list-type: atomic
                     chart:
                       description: Chart is the chart that was applied.
                       properties:
@@ -1153,6 +1161,10 @@ spec:
                         across upgrades of zae.
                       format: int32
                       type: integer
+                    restoredBackup:
+                      description: RestoredBackup is the ID of the backup that this
+                        revision restored, if it was deployed by a restore.
+                      type: string
                     revision:
                       description: Revision numbers the revisions from 1. It never
                         changes and is not reused.
@@ -1348,6 +1360,11 @@ spec:
                         - kind
                         - name
                         type: object
+                      type: array
+                      x-kubernetes-list-type: atomic
+                    unchangedSecrets:
+                      items:
+                        type: string
                       type: array
                       x-kubernetes-list-type: atomic
                     upgradeHooks:

@@ -62,12 +62,20 @@ type Install struct {
 	Ready bool `json:"ready"`
 	// The version in Chart.yaml, which is also known for an archive URL.
 	ChartVersion string `json:"chartVersion,omitempty"`
+	// The application's version: the tag of its image if the chart has the input image.tag, or else the chart's appVersion.
+	AppVersion string `json:"appVersion,omitempty"`
 	// All valuesFrom entries, in order, including the secret inputs.
 	ValuesFrom []v1alpha1.ValuesSource `json:"valuesFrom,omitempty"`
 	// The user who installed the revision, or the field manager of a change that was not made through the API.
 	ChangedBy string `json:"changedBy,omitempty"`
 	// The revision that this one restored, if it was deployed by a rollback.
 	RollbackTo int64 `json:"rollbackTo,omitempty"`
+	// The ID of the backup that this revision restored, if it was deployed by a restore.
+	RestoredBackup string `json:"restoredBackup,omitempty"`
+	// The secret inputs that have another source than in the previous revision, and another value.
+	ChangedSecrets []string `json:"changedSecrets,omitempty"`
+	// The secret inputs that have another source than in the previous revision, but the same value.
+	UnchangedSecrets []string `json:"unchangedSecrets,omitempty"`
 	// What differs from the next older revision in the list, without any value.
 	Changes []string `json:"changes,omitempty"`
 	// Whether this is the newest revision that matches the addon's spec.

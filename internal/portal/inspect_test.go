@@ -61,6 +61,7 @@ func TestHistory_NewestFirst(t *testing.T) {
 			{Chart: v1alpha1.AppliedChart{Ref: exampleRef, Version: "1.3.0"}, ValuesLeftOut: true, InstalledAt: at, Generation: 3},
 			{
 				Chart: v1alpha1.AppliedChart{Ref: exampleRef, Version: "1.2.0", Digest: "sha256:a"}, InstalledAt: at, Ready: true,
+				AppVersion: "6.0", AppImage: "ghcr.io/example/example:v7",
 				Values:     &runtime.RawExtension{Raw: []byte(`{"worker":{"replicas":2}}`)},
 				ValuesFrom: []v1alpha1.ValuesSource{{Kind: v1alpha1.ValuesFromSecret, Name: "zaentrum-addon-example-values-a", ValuesKey: "url", TargetPath: "database.url"}},
 			},
@@ -72,7 +73,7 @@ func TestHistory_NewestFirst(t *testing.T) {
 	want := `[{"revision":2,"chart":{"ref":"` + exampleRef + `","version":"1.3.0"},"values":{},"valuesLeftOut":true,"secretRefs":{},"installedAt":"2031-05-04T12:00:00Z","ready":false,` +
 		`"changes":["version 1.2.0 to 1.3.0","values: not recorded","secrets: database.url"]},` +
 		`{"revision":1,"chart":{"ref":"` + exampleRef + `","version":"1.2.0","digest":"sha256:a"},"values":{"worker":{"replicas":2}},` +
-		`"secretRefs":{"database.url":{"name":"zaentrum-addon-example-values-a","key":"url"}},"installedAt":"2031-05-04T12:00:00Z","ready":true,` +
+		`"secretRefs":{"database.url":{"name":"zaentrum-addon-example-values-a","key":"url"}},"installedAt":"2031-05-04T12:00:00Z","ready":true,"appVersion":"v7",` +
 		`"valuesFrom":[{"kind":"Secret","name":"zaentrum-addon-example-values-a","valuesKey":"url","targetPath":"database.url"}]}]`
 	if diff := cmp.Diff(want, string(text)); diff != "" {
 		t.Error(diff)

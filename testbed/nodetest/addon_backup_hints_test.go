@@ -62,6 +62,7 @@ func (b *backupHarness) wantAdminAsAuthor(addon string) {
 	if author := b.get("zaddon/"+addon, ".status.history[0].changedBy"); !strings.Contains(author, "admin") {
 		b.Errorf("the history attributes the restore to %q", author)
 	}
+	b.run(0, "addon history "+addon, "restored backup")
 }
 
 // testHintsOfBrokenBackup restores the backup of a crashing addon, and then the one that the error names.

@@ -69,7 +69,7 @@ func (h *fixture) restoreNotesSpec() {
 
 	before := client.MergeFrom(task.DeepCopy())
 	task.Status.Phase = v1alpha1.BackupApplying
-	task.Status.Plan = &v1alpha1.RestorePlan{Backup: v1alpha1.Backup{Time: metav1.Now()}}
+	task.Status.Plan = &v1alpha1.RestorePlan{Backup: v1alpha1.Backup{ID: "4f2a91c0", Time: metav1.Now()}}
 	h.must(h.Status().Patch(h.Context(), task, before))
 	h.waitFor("the task ends", func() bool { return h.exists(task, task.Name) && task.Status.Phase.Finished() })
 	h.expectNotes("1.0.0", `{"title":"old","uploads":true}`)
@@ -93,6 +93,26 @@ func TestRestore_NextApplyOfTheSameManifest(t *testing.T) {
 	h.restoreNotesSpec()
 	wait.For(t, func() error { return h.applyNotes("2.0.0", "sales", "new") })
 	h.expectNotes("2.0.0", `{"title":"new","uploads":true}`)
+}
+
+func TestRestore_MarksItsRevision(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t, withRepository)
+	h.startPortalWatch()
+	h.publishNotes("1.0.0", "saved")
+	h.publishNotes("2.0.0", "newer")
+	h.must(h.applyNotes("2.0.0", "sales", "new"))
+	h.waitPhase("notes", v1alpha1.PhaseReady)
+
+	h.restoreNotesSpec()
+	wait.For(t, func() error { return h.applyNotes("1.0.0", "sales", "newest") })
+	wait.For(t, func() error {
+		var backups []string
+		for _, revision := range h.getAddon("notes").Status.History {
+			backups = append(backups, revision.RestoredBackup)
+		}
+		return wait.Equal("the restored backups", fmt.Sprintf("%q", backups), `["" "4f2a91c0" ""]`)
+	})
 }
 
 func TestRecovery_ChangesAfterTheFirstApply(t *testing.T) {

@@ -38,6 +38,16 @@ it('shows what each revision changed, and a rollback that would change nothing',
   expect(instance.writes()).toEqual([])
 })
 
+it("shows each revision's application version", async () => {
+  instance.put('example')
+  instance.always('GET /addon-charts/example/history', () =>
+    Response.json({ installs: [revision(2, { appVersion: 'v7.1' }), revision(1)] }),
+  )
+  visit(instance, { page: 'addon', name: 'example' })
+  expect((await screen.findByText(/^1.2.0 \(revision 2\)/)).textContent).toContain('(app v7.1)')
+  expect(screen.getByText(/^1.1.0 \(revision 1\)/).textContent).not.toContain('(app')
+})
+
 it.each([
   ['Degraded', false, 'deployed, but never became Ready'],
   ['Degraded', true, 'deployed'],

@@ -6,7 +6,7 @@ import { Ago, Button, Card, Notice, useNow } from '../ui'
 import { capitalize, sanitize } from '../ui/text'
 import { RollbackWithData } from './backups/restore'
 import { useLifecycle } from './lifecycle'
-import { shortDigest } from './chart-facts'
+import { AppVersion, shortDigest } from './chart-facts'
 
 /** Lists the revisions with what each one changed. Each earlier one has a button that previews a rollback. */
 export function Revisions({ doc }: { doc: AddonChart }) {
@@ -63,7 +63,9 @@ function Summary({ revision, deployed, failing }: { revision: Install; deployed:
   return (
     <div className="stack tight">
       <span>
-        {label(revision)} <code className="small faint">{shortDigest(revision.chart.digest)}</code>
+        {label(revision)}
+        <AppVersion version={revision.appVersion} />{' '}
+        <code className="small faint">{shortDigest(revision.chart.digest)}</code>
         {deployed ? <span className="soft"> deployed{neverReady ? ', but' : ''}</span> : null}
         {neverReady ? <span className="warn-text"> never became Ready</span> : null}
       </span>

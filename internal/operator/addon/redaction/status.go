@@ -29,9 +29,10 @@ var safeFields = sets.New(
 	"PlanChart.Digest", "PlanDetail.Digest", "Installation.ValuesDigest", "Installation.ValuesConfigMaps", "RevisionSource",
 	"Backup.ID", "Backup.Addon", "Backup.Installation", "Backup.AddonUID", "AddonBackups.Task", "AddonBackups.RestoredFrom",
 	"AddonBackups.Missing", "BackupRef.ID", "BackupTrial.Backup", "RetainedDatabase.Name", "Backup.BeforeLoss",
-	"RepositoryHealth.UnappliedValues",
+	"RepositoryHealth.UnappliedValues", "Installation.RestoredBackup",
 	// Copies of the spec, the annotations and the metadata of values Secrets, which are compared with their source.
 	"AppliedChart", "ValuesSource", "ValuesSecret", "Route", "RouteStatus", "Plan.Adopt", "Plan.Replan", "Installation.ChangedBy",
+	"Installation.ChangedSecrets", "Installation.UnchangedSecrets",
 	// Chart content that is limited elsewhere, or must remain valid JSON.
 	"Installation.ChartVersion", "Backup.Version", "Backup.AppVersion", "Plan.ValuesSchema", "Plan.ValuesOutline",
 )

@@ -1,10 +1,8 @@
 package addons
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -14,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/addon/carryover"
+	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
@@ -95,6 +93,11 @@ func apiInstall(name string, revision v1alpha1.Installation) (apitype.Install, e
 		ValuesFrom:    revision.ValuesFrom,
 		ChangedBy:     authorOf(revision),
 		RollbackTo:    revision.RollbackTo,
+
+		AppVersion:       plan.AppVersion(revision.AppImage, revision.AppVersion),
+		RestoredBackup:   revision.RestoredBackup,
+		ChangedSecrets:   revision.ChangedSecrets,
+		UnchangedSecrets: revision.UnchangedSecrets,
 	}, nil
 }
 
@@ -167,70 +170,4 @@ func (s *Service) loadValues(ctx context.Context, a *v1alpha1.ZaentrumAddon, spe
 		revision.ValuesLeftOut = false
 	}
 	return nil
-}
-
-// latestChanges describes the newest revision of a history. leftOut stands for a change of values that are left out.
-func latestChanges(name string, history []v1alpha1.Installation, leftOut string) (changes []string) {
-	if target := history[0].RollbackTo; target != 0 {
-		changes = append(changes, fmt.Sprintf("rolled back to revision %d", target))
-	}
-	if len(history) > 1 {
-		changes = append(changes, describeChanges(name, &history[1], &history[0], leftOut)...)
-	}
-	return changes
-}
-
-// describeChanges lists what differs between two revisions. It names paths and objects, never values.
-func describeChanges(name string, from, to *v1alpha1.Installation, leftOut string) (changes []string) {
-	add := func(what string, names []string) {
-		if len(names) > 0 {
-			slices.Sort(names)
-			changes = append(changes, what+": "+fault.JoinFirst(slices.Compact(names)))
-		}
-	}
-
-	before := cmp.Or(from.ChartVersion, from.Chart.Version)
-	after := cmp.Or(to.ChartVersion, to.Chart.Version)
-	switch {
-	case before != after && before != "" && after != "":
-		changes = append(changes, "version "+before+" to "+after)
-	case from.Chart.Ref != to.Chart.Ref:
-		changes = append(changes, "chart reference")
-	case from.Chart != to.Chart:
-		changes = append(changes, "chart archive")
-	}
-
-	if !from.ValuesLeftOut && !to.ValuesLeftOut {
-		add("values", changedValuePaths(name, from.Values, to.Values))
-	} else if !from.SameValues(to) {
-		changes = append(changes, leftOut)
-	}
-
-	var inputs, setAgain, objects []string
-	for _, entry := range slices.Concat(from.ValuesFrom, to.ValuesFrom) {
-		if slices.Contains(from.ValuesFrom, entry) && slices.Contains(to.ValuesFrom, entry) {
-			continue
-		}
-		switch {
-		case !entry.IsSecretInput():
-			objects = append(objects, carryover.SourceName(entry))
-		case storesSecret(name, from, entry.TargetPath) && storesSecret(name, to, entry.TargetPath):
-			setAgain = append(setAgain, entry.TargetPath) // the API server cannot read the values to compare them
-		default:
-			inputs = append(inputs, entry.TargetPath)
-		}
-	}
-
-	add("secrets", inputs)
-	add("secrets set again", setAgain)
-	add("valuesFrom", objects)
-	if len(inputs)+len(setAgain)+len(objects) == 0 && !slices.Equal(from.ValuesFrom, to.ValuesFrom) {
-		changes = append(changes, "order of valuesFrom")
-	}
-	return changes
-}
-
-// storesSecret reports whether a revision reads an input from one of the addon's own values Secrets.
-func storesSecret(addon string, revision *v1alpha1.Installation, path string) bool {
-	return strings.HasPrefix(cluster.SecretRefs(revision.ValuesFrom)[path].Name, v1alpha1.ValuesSecretPrefix(addon))
 }
