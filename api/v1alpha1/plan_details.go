@@ -97,7 +97,6 @@ const (
 	DetailRecreated   = "object-recreated"     // an object that was deleted outside the plan is recreated
 	DetailRollout     = "pods-rolled"          // a Deployment's pods are replaced
 	DetailPodsStopped = "pods-stopped"         // the old pods stop before the new ones start
-	DetailStaleEnv    = "environment-stale"    // no longer reported, because such pods are replaced
 	DetailNoDryRun    = "dry-run-unsupported"  // the effect is unknown, because the cluster does not support dry runs
 	DetailDataDeleted = "data-deleted"         // data is deleted
 	DetailKept        = "object-kept"          // an object is kept instead of deleted
