@@ -14,6 +14,7 @@ var chartGuide = guide{
 	setup: func(s *shell) { requiredEnv(s.T, "ZAE_HELM") },
 	after: steps{
 		"addon render":          prints("kind: Deployment"),
+		"addon lint ./hello":    checkJobs,
 		"helm create":           editStarterChart,
 		"--name hello-staging":  prints("hello-staging-data"),
 		"lint ./shop":           checkStarterChart,
@@ -21,7 +22,7 @@ var chartGuide = guide{
 	},
 }
 
-// editStarterChart makes the edits that the page leaves to the reader, including those for periodic tasks and private images.
+// editStarterChart makes the edits that the page leaves to the reader, including that for private images.
 func editStarterChart(s *shell, _ string) {
 	var values, replaced map[string]any
 	s.must(yaml.Unmarshal([]byte(s.read("shop/values.yaml")), &values))
@@ -35,7 +36,16 @@ func editStarterChart(s *shell, _ string) {
 	inPodSpec := "      " + yamlBlock(s, chartGuidePage, "imagePullSecrets")
 	s.editFile(deployment, `(?s) *\{\{- with .Values.imagePullSecrets }}.*?\{\{- end }}\n`, inPodSpec)
 	s.editFile(deployment, `containerPort: .*`, "containerPort: 8080")
-	s.write("shop/templates/report.yaml", yamlBlock(s, chartGuidePage, "zaentrum.io/schedule"))
+}
+
+// checkJobs adds the page's migration and periodic task to a chart with a database.
+func checkJobs(s *shell, _ string) {
+	s.run("zae addon init orders --image ghcr.io/example/orders:1.0.0 --postgres")
+	s.write("orders/templates/migrate.yaml", yamlBlock(s, chartGuidePage, "helm.sh/hook"))
+	s.write("orders/templates/report.yaml", yamlBlock(s, chartGuidePage, "zaentrum.io/schedule"))
+	prints("0 errors, 0 warnings, 0 hints")(s, s.run("zae addon lint ./orders --strict"))
+	plan := s.run("zae addon plan ./orders --name orders-staging --set-secret database.url=env:DATABASE_URL --details")
+	prints("orders-staging-migrate", "orders-staging-report", "30 1 * * *")(s, plan)
 }
 
 func checkStarterChart(s *shell, output string) {
@@ -43,7 +53,7 @@ func checkStarterChart(s *shell, output string) {
 	s.write("platform.yaml", `{apiVersion: zaentrum.io/v1alpha1, kind: Zaentrum, metadata: {name: platform, namespace: zaentrum},
   spec: {imagePullSecrets: [registry-login]}}`)
 	rendered := s.run("zae addon render ./shop --name shop-staging --platform platform.yaml")
-	prints("name: registry-login", "name: shop-staging-report", "ghcr.io/example/shop:1.20", "runAsUser: 1000")(s, rendered)
+	prints("name: registry-login", "name: shop-staging", "ghcr.io/example/shop:1.20", "runAsUser: 1000")(s, rendered)
 }
 
 // checkPublishing runs after the first release. It repeats the page's command for a release that deletes the PVC, and

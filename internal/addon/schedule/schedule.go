@@ -20,7 +20,7 @@ const DefaultTimeZone = "UTC"
 
 // The errors do not quote the annotation, which a template may derive from a secret.
 var (
-	errExpression = errors.New(`invalid schedule: use five cron fields, such as "30 1 * * *"`)
+	errExpression = errors.New(`invalid schedule: use five cron fields (minute 0-59, hour 0-23, day 1-31, month 1-12, weekday 0-6), such as "30 1 * * *"`)
 	errInlineZone = errors.New("invalid schedule: set the time zone with the annotation " + v1alpha1.AnnotationTimeZone)
 	errTimeZone   = errors.New(`unknown time zone: use an IANA name, such as "Europe/Zurich"`)
 )

@@ -11,8 +11,8 @@ fail:
   - {apiVersion: batch/v1, kind: Job, metadata: {name: b, annotations: {zaentrum.io/schedule: ""}}}
   - {apiVersion: batch/v1, kind: Job, metadata: {name: c, annotations: {zaentrum.io/schedule: "CRON_TZ=UTC 30 1 * * *"}}}
   want:
-  - 'Job/a: invalid schedule: use five cron fields, such as "30 1 * * *" (metadata.annotations[zaentrum.io/schedule])'
-  - 'Job/b: invalid schedule: use five cron fields, such as "30 1 * * *" (metadata.annotations[zaentrum.io/schedule])'
+  - 'Job/a: invalid schedule: use five cron fields (minute 0-59, hour 0-23, day 1-31, month 1-12, weekday 0-6), such as "30 1 * * *" (metadata.annotations[zaentrum.io/schedule])'
+  - 'Job/b: invalid schedule: use five cron fields (minute 0-59, hour 0-23, day 1-31, month 1-12, weekday 0-6), such as "30 1 * * *" (metadata.annotations[zaentrum.io/schedule])'
   - "Job/c: invalid schedule: set the time zone with the annotation zaentrum.io/time-zone (metadata.annotations[zaentrum.io/schedule])"
 - case: an unknown time zone
   objects:
