@@ -1221,6 +1221,11 @@ components:
           description: InPlace deletes the current data before it restores the backup's,
             for volumes that have no room for both.
           type: boolean
+        keepSecrets:
+          description: KeepSecrets decides between an installed addon's secret inputs
+            (true) and the backup's (false). If they differ, a restore without it
+            fails.
+          type: boolean
         live:
           description: Live keeps the addon running during a backup, so its files
             and rows may not agree.
@@ -4608,9 +4613,26 @@ components:
           description: Defaults to all components.
           type: string
       type: object
+    RestoreAlert:
+      description: RestoreAlert is an alert in the plan of a restore.
+      properties:
+        alert:
+          description: Alert is its title, such as Downgrade.
+          type: string
+        message:
+          type: string
+      required:
+      - alert
+      - message
+      type: object
     RestorePlan:
       description: RestorePlan is what a restore does. Data is named as in Backup.Data.
       properties:
+        alerts:
+          description: Alerts are the consequences that the user must not miss.
+          items:
+            $ref: '#/components/schemas/RestoreAlert'
+          type: array
         backup:
           $ref: '#/components/schemas/Backup'
         creates:
@@ -4628,6 +4650,11 @@ components:
           description: DeployedVersion is the version that is replaced. It is empty
             if the addon is not installed.
           type: string
+        images:
+          description: Images lists the images that change.
+          items:
+            $ref: '#/components/schemas/ImageChange'
+          type: array
         inPlace:
           description: InPlace lists the data that is overwritten, because it cannot
             be restored beside the current data.
@@ -4666,6 +4693,20 @@ components:
         route:
           $ref: '#/components/schemas/Route'
           description: Route is the route of an addon that is not installed.
+        secrets:
+          description: Secrets names the secret inputs that differ from the backup's,
+            and SecretsChoice is what the restore does with them.
+          items:
+            type: string
+          type: array
+        secretsChoice:
+          type: string
+        values:
+          description: Values lists the paths of the plain values and the bindings
+            that change.
+          items:
+            type: string
+          type: array
       required:
       - backup
       type: object
@@ -4747,6 +4788,11 @@ components:
         inPlace:
           description: Deletes the current data first, for volumes that have no room
             for two copies.
+          type: boolean
+        keepSecrets:
+          description: Keeps an installed addon's secret inputs if true, and restores
+            the backup's if false. It is required if they differ, which the plan shows
+            as the secretsChoice Undecided.
           type: boolean
         origin:
           description: Selects the newest backup of this installation, or of the addon

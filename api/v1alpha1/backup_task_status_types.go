@@ -61,6 +61,7 @@ const (
 	BackupNotHealthy       = "NotHealthy"            // The restored addon did not become healthy
 	BackupAmbiguous        = "AmbiguousOrigin"       // Several origins have backups; status.backups has the choices
 	BackupChoiceNeeded     = "ChoiceNeeded"          // The default backup may lack data or hold damage; status.backups has the choices
+	BackupSecretsDiffer    = "SecretsDiffer"         // The addon's secrets differ from the backup's, and spec.keepSecrets is not set
 )
 
 // BackupTaskStatus is the progress and the result of a task.

@@ -118,6 +118,11 @@ type BackupTaskSpec struct {
 	// +optional
 	AllowUnsaved bool `json:"allowUnsaved,omitempty"`
 
+	// KeepSecrets decides between an installed addon's secret inputs (true) and the backup's (false). If they differ, a restore
+	// without it fails.
+	// +optional
+	KeepSecrets *bool `json:"keepSecrets,omitempty"`
+
 	// Shared is what a restore leaves to another addon's restore, which it waits for.
 	// +optional
 	Shared *SharedData `json:"shared,omitempty"`

@@ -46,6 +46,9 @@ type RestoreRequest struct {
 	InPlace bool `json:"inPlace,omitempty"`
 	// Continues even if the current data cannot be backed up completely.
 	AllowUnsaved bool `json:"allowUnsaved,omitempty"`
+	// Keeps an installed addon's secret inputs if true, and restores the backup's if false. It is required if they differ, which
+	// the plan shows as the secretsChoice Undecided.
+	KeepSecrets *bool `json:"keepSecrets,omitempty"`
 	// Databases that the restore of another addon fills, such as postgres/main.
 	Shared []string `json:"shared,omitempty"`
 }

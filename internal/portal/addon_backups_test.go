@@ -183,3 +183,29 @@ func TestAddonBackups_AddonReportsStatus(t *testing.T) {
 		t.Errorf("got %+v and %q, and in the list %+v; want %+v and BackupFailed", addon.Backups, addon.BackupWait, list.Addons[0].Backups, want)
 	}
 }
+
+func TestAddonBackups_AuditsWhatARestoreBringsBack(t *testing.T) {
+	t.Parallel()
+	b := newFixture(t)
+	task := b.startTask("restore", `{"addon":"example","keepSecrets":false}`)
+	if keep := task.Spec.KeepSecrets; keep == nil || *keep {
+		t.Fatalf("got keepSecrets %v, want false", keep)
+	}
+	task.Status.Phase = v1alpha1.BackupPlanned
+	task.Status.Plan = &v1alpha1.RestorePlan{
+		Backup:        v1alpha1.Backup{ID: "4f2a91c0", Addon: "example", Time: metav1.Now()},
+		Images:        []v1alpha1.ImageChange{{From: "app:2", To: "app:1"}},
+		Values:        []string{"image.tag"},
+		Secrets:       []string{"apiKey"},
+		SecretsChoice: v1alpha1.SecretsRestored,
+	}
+	b.must(b.cluster.Status().Update(t.Context(), task))
+	b.expect("POST", taskPath(task.Name)+"/confirm", nil, 202, &apitype.BackupTask{})
+
+	var log apitype.Audit
+	b.expect("GET", apitype.PathAudit, nil, 200, &log)
+	const want = "restores the secrets apiKey, restores the images app:1, restores the values image.tag"
+	if got := log.Entries[0].Summary; !strings.HasSuffix(got, want) {
+		t.Errorf("got the summary %q, want one that ends with %q", got, want)
+	}
+}

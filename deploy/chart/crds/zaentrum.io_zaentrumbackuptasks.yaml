@@ -125,6 +125,11 @@ spec:
                 description: InPlace deletes the current data before it restores the
                   backup's, for volumes that have no room for both.
                 type: boolean
+              keepSecrets:
+                description: |-
+                  KeepSecrets decides between an installed addon's secret inputs (true) and the backup's (false). If they differ, a restore
+                  without it fails.
+                type: boolean
               live:
                 description: Live keeps the addon running during a backup, so its
                   files and rows may not agree.
@@ -467,6 +472,23 @@ spec:
                 description: Plan is what a restore does. For Verify, it only names
                   the backup.
                 properties:
+                  alerts:
+                    description: Alerts are the consequences that the user must not
+                      miss.
+                    items:
+                      description: RestoreAlert is an alert in the plan of a restore.
+                      properties:
+                        alert:
+                          description: Alert is its title, such as Downgrade.
+                          type: string
+                        message:
+                          type: string
+                      required:
+                      - alert
+                      - message
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
                   backup:
                     description: Backup describes a complete backup in the repository.
                     properties:
@@ -597,6 +619,31 @@ spec:
                     description: DeployedVersion is the version that is replaced.
                       It is empty if the addon is not installed.
                     type: string
+                  images:
+                    description: Images lists the images that change.
+                    items:
+                      description: ImageChange is a container whose image would be
+                        replaced.
+                      properties:
+                        container:
+                          type: string
+                        from:
+                          type: string
+                        kind:
+                          type: string
+                        name:
+                          type: string
+                        to:
+                          type: string
+                      required:
+                      - container
+                      - from
+                      - kind
+                      - name
+                      - to
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
                   inPlace:
                     description: InPlace lists the data that is overwritten, because
                       it cannot be restored beside the current data.
@@ -830,6 +877,25 @@ spec:
                         the mode Isolated
                       rule: self.mode == 'Isolated' || !(has(self.signInPaths) ||
                         has(self.userHeader) || has(self.groups) || has(self.clients))
+                  secrets:
+                    description: Secrets names the secret inputs that differ from
+                      the backup's, and SecretsChoice is what the restore does with
+                      them.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  secretsChoice:
+                    description: 'SecretsChoice is what a restore does with the secrets
+                      that differ from the backup''s: Undecided, Kept or Restored.'
+                    type: string
+                  values:
+                    description: Values lists the paths of the plain values and the
+                      bindings that change.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
                 required:
                 - backup
                 type: object

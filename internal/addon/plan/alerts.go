@@ -88,6 +88,14 @@ func isOlderChart(version, than string) bool {
 	return err == nil && planned.LessThan(deployed)
 }
 
+// ChartDowngrade returns the message of the alert for a change of chart version, or "" if that is not a downgrade.
+func ChartDowngrade(from, to string) string {
+	if !isOlderChart(to, from) {
+		return ""
+	}
+	return chartDowngrade(from, to).Message
+}
+
 func chartDowngrade(from, to string) Entry {
 	return Entry{
 		ID:    v1alpha1.DifferenceVersionNotRaised,

@@ -3,6 +3,7 @@ package addon_test
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -18,6 +19,7 @@ import (
 func (h *fixture) planRestore(name, secretValues string, deletions ...string) v1alpha1.BackupTaskStatus {
 	h.Helper()
 	task := &v1alpha1.ZaentrumBackupTask{Spec: v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionRestore, Addon: name, Confirmed: true}}
+	task.Spec.KeepSecrets = new(false)
 	task.Namespace, task.GenerateName = h.namespace, "restore-"
 	h.must(h.Create(h.Context(), task))
 	h.waitFor("the task reads the repository", func() bool { return h.exists(task, task.Name) && task.Status.Message != "" })
@@ -78,5 +80,17 @@ func TestRestorePlan_DeletesOnlyWhatTheOperatorPrunes(t *testing.T) {
 				t.Errorf("got the deletions and warnings %s, want %s; error: %s", got, want, status.Error)
 			}
 		})
+	}
+}
+
+func TestRestorePlan_ListsTheImagesThatReturn(t *testing.T) {
+	t.Parallel()
+	h := newRestoreFixture(t)
+	h.installMigrating()
+
+	got := h.planRestore("jobs", "tag: 2")
+	want := v1alpha1.ImageChange{Kind: "Deployment", Name: "web", Container: "c", From: "example/x:1", To: "example/x:2"}
+	if !slices.Contains(got.Plan.Images, want) {
+		t.Errorf("got %+v, want the change %+v; error: %s", got.Plan.Images, want, got.Error)
 	}
 }

@@ -94,6 +94,7 @@ func (h *Handlers) PlanRestore(c *httpx.Call, in apitype.RestoreRequest) (none a
 		Origin:        in.Origin,
 		InPlace:       in.InPlace,
 		AllowUnsaved:  in.AllowUnsaved,
+		KeepSecrets:   in.KeepSecrets,
 		Shared:        shared,
 	})
 }
@@ -229,13 +230,7 @@ func document(task *v1alpha1.ZaentrumBackupTask) apitype.BackupTask {
 func recordTask(c *httpx.Call, task *v1alpha1.ZaentrumBackupTask) {
 	note := "task " + task.Name
 	if plan := task.Status.Plan; plan != nil {
-		note += ", backup " + plan.Backup.ID
-		if len(plan.Replaces) > 0 {
-			note += ", replaces " + strings.Join(plan.Replaces, ", ")
-		}
-		if len(plan.Deletes) > 0 {
-			note += ", deletes " + strings.Join(plan.Deletes, ", ")
-		}
+		note += ", " + describePlan(plan)
 	}
 	if task.Spec.Action == v1alpha1.ActionDelete {
 		note += ", deletes " + task.Spec.Backup + task.Spec.Database

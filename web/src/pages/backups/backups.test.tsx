@@ -80,6 +80,33 @@ it('warns before the restore of an addon that another tool applies', async () =>
   await screen.findByText(/Its next apply replaces the restored version and values/)
 })
 
+it('shows what a restore brings back, and needs a choice between secrets that differ', async () => {
+  const plan = {
+    backup,
+    deployedVersion: '1.0.0',
+    images: [{ kind: 'Deployment', name: 'example', container: 'app', from: 'app:1.1.0', to: 'app:1.0.0' }],
+    values: ['image.tag'],
+    secrets: ['apiKey'],
+    secretsChoice: 'Undecided',
+    alerts: [{ alert: 'Earlier secret', message: 'restores the secret apiKey from the backup' }],
+  }
+  serveTask('restore', { action: 'Restore' }, { phase: 'Planned', plan })
+  visit(server, { page: 'backups', name: 'example' })
+  await click('Restore example from 4f2a91c0')
+  await screen.findByText('app:1.1.0 → app:1.0.0')
+  await screen.findByText('image.tag')
+  await screen.findByText('Earlier secret')
+  expect(screen.getByRole('button', { name: 'Restore example' }).getAttribute('aria-disabled')).toBe('true')
+
+  await click("Use the backup's secrets")
+  await waitFor(() =>
+    expect(server.writes()).toContainEqual([
+      'POST /addon-backups/restore',
+      { addon: 'example', backup: backup.id, keepSecrets: false },
+    ]),
+  )
+})
+
 it('marks a bad backup, and shows what a recovery brings back', async () => {
   server = new FakeServer()
   serveTask(

@@ -9,6 +9,7 @@ import { useServices } from '../../services'
 import { Button, Checkbox, Dialog, Facts, Notice, Skeleton, TextInput } from '../../ui'
 import { sanitize } from '../../ui/text'
 import { ErrorNotice } from '../common'
+import { EffectAlerts } from '../effects'
 import { TaskProgress } from './progress'
 
 /** Opens the dialog that plans, confirms and follows a restore. */
@@ -52,10 +53,12 @@ function RestoreDialog({
   const confirmed = accepted || task?.spec.confirmed === true
   const confirmable = task?.status.phase === 'Planned' && !confirmed && !state.deleted
   const losesData = (plan?.replaces?.length ?? 0) + (plan?.deletes?.length ?? 0) > 0
+  const undecided = plan?.secretsChoice === 'Undecided'
+  const unconfirmed = losesData && typed.trim() !== name ? 'Type the name to confirm' : undefined
   const actions = confirmable ? (
     <Button
       variant={losesData ? 'danger' : 'primary'}
-      disabledReason={busy ?? (losesData && typed.trim() !== name ? 'Type the name to confirm' : undefined)}
+      disabledReason={busy ?? (undecided ? 'Choose which secrets to use' : unconfirmed)}
       onClick={() => run(api.confirmRestore(task.name), () => setAccepted(true))}
     >
       Restore {name}
@@ -84,6 +87,9 @@ function RestoreDialog({
         <TaskProgress state={state} />
       )}
       {error ? <ErrorNotice error={error} /> : null}
+      {plan?.secrets && (confirmable || (!confirmed && task?.status.phase === 'Failed')) ? (
+        <SecretsChoice secrets={plan.secrets} request={withBackup(request, plan.backup.id)} onChange={onChange} />
+      ) : null}
       {losesData && (confirmable || task?.status.phase === 'Failed') ? (
         <Options request={request} onChange={onChange} />
       ) : null}
@@ -142,6 +148,49 @@ function flawOf(backup: Backup): string {
   return backup.trialFailedAt ? 'Failed its last trial restore' : ''
 }
 
+/** Selects a backup by its ID, so that planning again cannot select a newer one. */
+function withBackup(request: RestoreRequest, backup: string): RestoreRequest {
+  const pinned = { ...request, backup }
+  delete pinned.revision
+  delete pinned.beforeUpgrade
+  delete pinned.origin
+  return pinned
+}
+
+/** Asks which secrets to use. Neither answer is safe, so none is preselected. */
+function SecretsChoice({
+  secrets,
+  request,
+  onChange,
+}: {
+  secrets: string[]
+  request: RestoreRequest
+  onChange: (request: RestoreRequest) => void
+}) {
+  const choice = (keepSecrets: boolean, label: string) => (
+    <Button
+      small
+      variant={request.keepSecrets === keepSecrets ? 'primary' : 'plain'}
+      aria-pressed={request.keepSecrets === keepSecrets}
+      onClick={() => onChange({ ...request, keepSecrets })}
+    >
+      {label}
+    </Button>
+  )
+  return (
+    <Notice kind="warn" title="Choose which secrets to use">
+      <p>
+        These secrets differ from the backup's: <span className="mono">{sanitize(secrets.join(', '))}</span>. The
+        backup's secrets may have leaked, but its data may need them.
+      </p>
+      <div className="row">
+        {choice(true, 'Keep the current secrets')}
+        {choice(false, "Use the backup's secrets")}
+      </div>
+    </Notice>
+  )
+}
+
 /** Changing an option plans the restore again. */
 function Options({ request, onChange }: { request: RestoreRequest; onChange: (request: RestoreRequest) => void }) {
   const option = (key: 'inPlace' | 'allowUnsaved', label: string, help: string) => (
@@ -178,6 +227,9 @@ function Plan({ plan }: { plan: RestorePlan }) {
       </li>
     ))
   const replaced = deployedVersion && deployedVersion !== backup.version ? `, in place of ${deployedVersion}` : ''
+  const keepsSecrets = plan.secretsChoice === 'Kept'
+  const inputs = keepsSecrets ? 'values' : 'values and secrets'
+  const images = new Set(plan.images?.map(({ from, to }) => `${from} → ${to}`))
   return (
     <>
       <p>
@@ -191,13 +243,17 @@ function Plan({ plan }: { plan: RestorePlan }) {
         {rows('Creates', plan.creates)}
         <li>
           {sanitize(
-            `${deployedVersion ? 'Restores' : 'Installs'} version ${backup.version ?? ''} with its values and secrets${replaced}`,
+            `${deployedVersion ? 'Restores' : 'Installs'} version ${backup.version ?? ''} with its ${inputs}${replaced}`,
           )}
         </li>
+        {rows('Changes the image', [...images])}
+        {rows('Changes the value', plan.values)}
+        {keepsSecrets ? rows('Keeps the current secret', plan.secrets) : null}
         {rows('Not in the backup:', backup.leftOut, 'soft')}
         {rows('Needs', plan.needs, 'bad-text')}
       </ul>
       <Facts facts={{ Origin: sanitize(describeOrigin(backup)), ...(plan.route && routeFacts(plan.route)) }} />
+      <EffectAlerts effects={plan.alerts?.map((alert) => ({ ...alert, kind: 'warning', confirm: true }))} />
     </>
   )
 }
