@@ -1206,6 +1206,11 @@ components:
         confirmed:
           description: Confirmed lets a restore continue after the phase Planned.
           type: boolean
+        dataOnly:
+          description: DataOnly restores the files, databases and generated values
+            into the installed addon, and leaves its spec as it is. The addon's Jobs
+            run again.
+          type: boolean
         database:
           description: Database is the retained database to delete.
           type: string
@@ -4640,6 +4645,10 @@ components:
           items:
             type: string
           type: array
+        dataOnly:
+          description: DataOnly is true if the addon keeps its chart, values and secret
+            inputs.
+          type: boolean
         deletes:
           description: Deletes lists the PVCs that are backed up and then deleted,
             because the restored chart does not render them.
@@ -4647,8 +4656,8 @@ components:
             type: string
           type: array
         deployedVersion:
-          description: DeployedVersion is the version that is replaced. It is empty
-            if the addon is not installed.
+          description: DeployedVersion is the addon's version before the restore.
+            It is empty if the addon is not installed.
           type: string
         images:
           description: Images lists the images that change.
@@ -4784,6 +4793,10 @@ components:
           type: string
         beforeUpgrade:
           description: Selects the backup from before the addon's last upgrade.
+          type: boolean
+        dataOnly:
+          description: Restores only the files, databases and generated values of
+            an installed addon, and runs its Jobs again.
           type: boolean
         inPlace:
           description: Deletes the current data first, for volumes that have no room

@@ -74,6 +74,7 @@ const (
 //
 // +kubebuilder:validation:XValidation:rule="self.action in ['List', 'Check', 'Sync'] || has(self.addon)",message="addon is required unless the action is List, Check or Sync"
 // +kubebuilder:validation:XValidation:rule="self.action == oldSelf.action && has(self.addon) == has(oldSelf.addon) && (!has(self.addon) || self.addon == oldSelf.addon)",message="action and addon cannot be changed"
+// +kubebuilder:validation:XValidation:rule="(has(self.dataOnly) && self.dataOnly) == (has(oldSelf.dataOnly) && oldSelf.dataOnly)",message="dataOnly cannot be changed"
 type BackupTaskSpec struct {
 	Action BackupAction `json:"action"`
 
@@ -117,6 +118,11 @@ type BackupTaskSpec struct {
 	// AllowUnsaved lets a restore replace current data that cannot be backed up. What can be read is still saved.
 	// +optional
 	AllowUnsaved bool `json:"allowUnsaved,omitempty"`
+
+	// DataOnly restores the files, databases and generated values into the installed addon, and leaves its spec as it is. The
+	// addon's Jobs run again.
+	// +optional
+	DataOnly bool `json:"dataOnly,omitempty"`
 
 	// KeepSecrets decides between an installed addon's secret inputs (true) and the backup's (false). If they differ, a restore
 	// without it fails.

@@ -13,6 +13,16 @@ const (
 	AnnotationRestartedAt = "zaentrum.io/restarted-at"
 )
 
+// Annotations with which a restore of only the data has the addon's Jobs bring that data up to date.
+const (
+	// AnnotationDataRestoredAt on a ZaentrumAddon is like AnnotationRerunPrefix for each of its Jobs, except install hooks and
+	// scheduled ones.
+	AnnotationDataRestoredAt = "zaentrum.io/data-restored-at"
+	// AnnotationAwaitsMigration on a ZaentrumAddon keeps its stopped primary from starting before its pre-upgrade Jobs have
+	// completed. The value is the ID of the restore, which removes the annotation when it ends.
+	AnnotationAwaitsMigration = "zaentrum.io/awaits-migration"
+)
+
 // RequestTime parses the value of a restart or rerun annotation, to the second. It returns the zero time if the value
 // is missing or invalid.
 func RequestTime(value string) metav1.Time {

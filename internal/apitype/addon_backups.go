@@ -46,6 +46,8 @@ type RestoreRequest struct {
 	InPlace bool `json:"inPlace,omitempty"`
 	// Continues even if the current data cannot be backed up completely.
 	AllowUnsaved bool `json:"allowUnsaved,omitempty"`
+	// Restores only the files, databases and generated values of an installed addon, and runs its Jobs again.
+	DataOnly bool `json:"dataOnly,omitempty"`
 	// Keeps an installed addon's secret inputs if true, and restores the backup's if false. It is required if they differ, which
 	// the plan shows as the secretsChoice Undecided.
 	KeepSecrets *bool `json:"keepSecrets,omitempty"`

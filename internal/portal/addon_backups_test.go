@@ -62,6 +62,7 @@ func TestAddonBackups_CreatesTasks(t *testing.T) {
 		{"list", `{}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionList}},
 		{"restore", `{"addon":"gone","backup":"4f2a91c0"}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionRestore, Addon: "gone", Backup: "4f2a91c0"}},
 		{"restore", `{"addon":"gone","beforeUpgrade":true}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionRestore, Addon: "gone", BeforeUpgrade: true}},
+		{"restore", `{"addon":"example","dataOnly":true}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionRestore, Addon: "example", DataOnly: true}},
 		{"restore", `{"addon":"gone","revision":3}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionRestore, Addon: "gone", Revision: 3}},
 	} {
 		if got := b.startTask(tc.action, tc.body).Spec; got != tc.want {
@@ -76,6 +77,7 @@ func TestAddonBackups_CreatesTasks(t *testing.T) {
 		{"restore", `{"addon":"example","origin":"prod"}`, "invalid"},
 		{"list", `{"addon":"Not A Name"}`, "invalid"},
 		{"restore", `{"addon":"example","backup":"latest"}`, "invalid"},
+		{"restore", `{"addon":"example","dataOnly":true,"keepSecrets":false}`, "invalid"},
 		{"restore", `{"addon":"example","revision":-1}`, "invalid"},
 		{"restore", `{"addon":"example","revision":2,"beforeUpgrade":true}`, "invalid"},
 		{"restore", `{"addon":"example","confirmed":true}`, "malformed"},

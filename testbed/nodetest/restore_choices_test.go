@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"testing"
 )
 
@@ -54,4 +55,33 @@ func TestRestore_RevivesNoSecretUnasked(t *testing.T) {
 	b.checkToken(rotatedToken)
 	b.checkEntries(3)
 	b.checkNoSecrets(rotatedToken)
+}
+
+func TestRestore_DataOnly(t *testing.T) {
+	b := withBackups(newNode(t), seededStorage(t), noSchedule)
+	b.addLedger()
+	b.setEntries(3)
+	id := b.runTask(backUpLedger, "").Backup.ID
+
+	// The new version does not start without its column.
+	b.pushLedger("version: 1.0.0", "version: 1.1.0",
+		"{name: ledger-migrate}", "{name: ledger-migrate, annotations: {helm.sh/hook: pre-upgrade}}",
+		"migration: CREATE TABLE IF NOT EXISTS entries (n int PRIMARY KEY, tag text DEFAULT 'kept')", "migration: ALTER TABLE entries ADD COLUMN IF NOT EXISTS note text",
+		"SELECT count(*) FROM entries", "SELECT count(*) FROM entries WHERE note IS NULL")
+	b.run(0, "addon upgrade ledger --version 1.1.0 --yes --wait "+b.rotatedTokenFlag())
+	b.setEntries(1)
+	generation := b.get("zaddon/ledger", ".metadata.generation")
+
+	b.Log(b.run(0, "addon restore ledger --data-only --yes --backup "+id))
+	b.checkEntries(3)
+	b.checkToken(rotatedToken)
+	if got := b.psql("ledger", "select count(*) from entries where note is null"); got != "3" {
+		t.Errorf("%s rows have the new column, want 3", got)
+	}
+	if log := b.kubectl("logs", b.ledgerPod()); strings.Contains(log, "does not exist") {
+		t.Errorf("the ledger started before its migration: %s", log)
+	}
+	if got := b.get("zaddon/ledger", ".metadata.generation} {.status.lastAppliedChart.version"); got != generation+" 1.1.0" {
+		t.Errorf("the generation and version are %s, want %s and 1.1.0", got, generation)
+	}
 }

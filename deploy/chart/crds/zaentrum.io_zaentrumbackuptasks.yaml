@@ -109,6 +109,11 @@ spec:
               confirmed:
                 description: Confirmed lets a restore continue after the phase Planned.
                 type: boolean
+              dataOnly:
+                description: |-
+                  DataOnly restores the files, databases and generated values into the installed addon, and leaves its spec as it is. The
+                  addon's Jobs run again.
+                type: boolean
               database:
                 description: Database is the retained database to delete.
                 pattern: ^zae_replaced_[0-9a-f]{8}$
@@ -175,6 +180,9 @@ spec:
             - message: action and addon cannot be changed
               rule: self.action == oldSelf.action && has(self.addon) == has(oldSelf.addon)
                 && (!has(self.addon) || self.addon == oldSelf.addon)
+            - message: dataOnly cannot be changed
+              rule: (has(self.dataOnly) && self.dataOnly) == (has(oldSelf.dataOnly)
+                && oldSelf.dataOnly)
           status:
             description: BackupTaskStatus is the progress and the result of a task.
             properties:
@@ -608,6 +616,10 @@ spec:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
+                  dataOnly:
+                    description: DataOnly is true if the addon keeps its chart, values
+                      and secret inputs.
+                    type: boolean
                   deletes:
                     description: Deletes lists the PVCs that are backed up and then
                       deleted, because the restored chart does not render them.
@@ -616,8 +628,8 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   deployedVersion:
-                    description: DeployedVersion is the version that is replaced.
-                      It is empty if the addon is not installed.
+                    description: DeployedVersion is the addon's version before the
+                      restore. It is empty if the addon is not installed.
                     type: string
                   images:
                     description: Images lists the images that change.

@@ -39,6 +39,7 @@ func (e *Engine) orderUpgrade(ctx context.Context, r Request, owner apply.Owner,
 		Change:     change[:len(change)/2],
 		Desired:    p.Desired,
 		Live:       p.Observed.Owned,
+		Primary:    p.primary(),
 		Jobs:       jobs,
 		Components: deployed.Components,
 		Pods:       pods,
@@ -131,6 +132,9 @@ func (e *Engine) assessWait(r Request, owner apply.Owner, c *Converged) health.S
 
 	status.Advice = ""
 	switch {
+	case ofJobs.State == health.Degraded && c.Order.Restored:
+		status.State = health.Degraded
+		status.Reason = ofJobs.Reason + "; the addon's primary waits for it before it starts on the restored data"
 	case ofJobs.State == health.Degraded:
 		status.State = health.Degraded
 		status.Reason = ofJobs.Reason + "; the upgrade waits for it, and no serving Deployment has changed"

@@ -1,12 +1,14 @@
 package engine
 
 import (
+	"maps"
 	"slices"
 	"time"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
+	"zaentrum.io/zae/internal/render"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -25,6 +27,26 @@ func (r Request) withRestarts(objects, live manifest.Set) manifest.Set {
 		annotations[v1alpha1.AnnotationRestartedAt] = at.UTC().Format(time.RFC3339)
 	}
 	return out
+}
+
+// withDataReruns returns the request with a rerun for each Job that follows a restore of only the data.
+func (r Request) withDataReruns(checked *Checked) Request {
+	value := r.Annotations[v1alpha1.AnnotationDataRestoredAt]
+	restored := v1alpha1.RequestTime(value)
+	if restored.IsZero() {
+		return r
+	}
+	r.Annotations = maps.Clone(r.Annotations)
+	for _, o := range checked.Deployable() {
+		if !object.IsJob(o) || checked.Chart.Wrapped.ScheduleOf(o) == render.AtInstall {
+			continue
+		}
+		key := v1alpha1.AnnotationRerunPrefix + o.ID().Name
+		if v1alpha1.RequestTime(r.Annotations[key]).Time.Before(restored.Time) {
+			r.Annotations[key] = value
+		}
+	}
+	return r
 }
 
 // lastRestart returns the zero time if o is not a workload or was never restarted.

@@ -63,6 +63,15 @@ func CancelHint(action v1alpha1.BackupAction, task string) string {
 	return "to cancel that: zae addon backup --cancel " + task
 }
 
+// RestoreLike returns the command that restores a backup in the same way as a task.
+func RestoreLike(task v1alpha1.BackupTaskSpec, backup string) string {
+	command := RestoreCommand(task.Addon, backup)
+	if task.DataOnly {
+		return command + " --data-only"
+	}
+	return command
+}
+
 // RestoreCommand returns the command that restores a backup.
 func RestoreCommand(addon, backup string) string {
 	return "zae addon restore " + addon + " --backup " + backup

@@ -18,7 +18,9 @@ import (
 
 // existingData returns what decides whether the install hooks of a wrapped chart run. inherited may be nil.
 func (r *planner) existingData(ctx context.Context, a *v1alpha1.ZaentrumAddon, inherited *kept.Record) (data engine.ExistingData, err error) {
-	data.Restored = specManager(a) == v1alpha1.RestoreFieldManager || r.backups.Restores(a)
+	specRestored := specManager(a) == v1alpha1.RestoreFieldManager || r.backups.Restores(a)
+	dataRestored := a.Annotations[v1alpha1.AnnotationDataRestoredAt] != "" && len(a.Status.History) > 0
+	data.Restored = specRestored || dataRestored
 	for _, revision := range a.Status.History {
 		if revision.Ready {
 			data.HealthyCharts = append(data.HealthyCharts, revision.ChartName)

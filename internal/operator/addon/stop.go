@@ -29,11 +29,14 @@ type resumeState struct {
 	Bindings string `json:"bindings"`
 	// ForJobs is set if the Deployment is stopped for a pre-upgrade Job, rather than for a copy of its data.
 	ForJobs bool `json:"forJobs,omitempty"`
+
+	deployment string // set by resumeStateOf
 }
 
 // resumeStateOf returns the zero value for a missing or edited annotation, which counts as a changed connection.
 func resumeStateOf(deployment metav1.Object) (state resumeState) {
 	_ = json.Unmarshal([]byte(deployment.GetAnnotations()[v1alpha1.AnnotationResume]), &state)
+	state.deployment = deployment.GetName()
 	return state
 }
 
@@ -96,6 +99,11 @@ func (r *reconciler) planAndApplyUnlessStopped(ctx context.Context, a *v1alpha1.
 	if o.applied == nil {
 		o.appendMessage("the addon stays stopped until its spec is applied")
 		return o, nil
+	}
+
+	if o.order.Waits() { // the primary stays stopped until the restored data is migrated
+		_, err = r.resume(ctx, a, func(s resumeState) bool { return slices.Contains(o.order.Immediate, s.deployment) })
+		return o, err
 	}
 
 	_, err = r.resume(ctx, a, func(resumeState) bool { return true })

@@ -43,6 +43,17 @@ func (r *planner) upgradedRevision(
 	return &preupgrade.Previous{Healthy: a.Status.History[0].Ready, Progress: a.Status.PreUpgrade}, nil
 }
 
+// upgradeAfterCopy returns engine.Request.UpgradedRevision for an addon that a copy or a restore has stopped. Only a restore
+// of older data under the deployed chart waits for the pre-upgrade Jobs.
+func upgradeAfterCopy(a *v1alpha1.ZaentrumAddon) func(context.Context, v1alpha1.PlanChart, bool) (*preupgrade.Previous, error) {
+	if a.Annotations[v1alpha1.AnnotationAwaitsMigration] == "" {
+		return nil
+	}
+	return func(context.Context, v1alpha1.PlanChart, bool) (*preupgrade.Previous, error) {
+		return &preupgrade.Previous{Restored: true}, nil
+	}
+}
+
 // sourcesEdited reports whether an object in valuesFrom has other content than the deployed revision read. A binding does
 // not count, because the pods need its new connection at once.
 func (r *planner) sourcesEdited(ctx context.Context, a *v1alpha1.ZaentrumAddon) (bool, error) {

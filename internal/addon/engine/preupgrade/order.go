@@ -16,6 +16,8 @@ type Previous struct {
 	Healthy bool
 	// Progress is status.preUpgrade, which may be of an earlier change.
 	Progress *v1alpha1.PreUpgrade
+	// Restored is set if it is stopped, and a restore has replaced only its data. The Jobs then upgrade that data.
+	Restored bool
 }
 
 // Upgrade is a change to a deployed addon, with the state of its objects.
@@ -24,6 +26,8 @@ type Upgrade struct {
 	// Change identifies the chart and the values.
 	Change        string
 	Desired, Live manifest.Set
+	// Primary is the name of the primary Service.
+	Primary string
 	// Jobs are the rendered pre-upgrade Jobs.
 	Jobs       []Job
 	Components []v1alpha1.Component
@@ -41,6 +45,8 @@ type Order struct {
 	Action Action
 	// Started is set if objects of this change have been applied.
 	Started bool
+	// Restored is as in Previous.
+	Restored bool
 	// Change and Immediate are as in v1alpha1.PreUpgrade.
 	Change    string
 	Immediate []string
@@ -57,11 +63,15 @@ func (o *Order) Waits() bool { return o != nil && o.Action != Release }
 
 // Order decides what the upgrade does next.
 func (u Upgrade) Order() *Order {
-	order := &Order{Change: u.Change}
-	if progress := u.Previous.Progress; progress != nil && progress.Change == u.Change {
+	order := &Order{Change: u.Change, Restored: u.Previous.Restored}
+	switch progress := u.Previous.Progress; {
+	case u.Previous.Restored: // nothing serves, and the Jobs may need any other component
+		order.Immediate = u.otherThanPrimary()
+		order.Started = true
+	case progress != nil && progress.Change == u.Change:
 		order.Immediate = progress.Immediate
 		order.Started = len(progress.Jobs) > 0
-	} else {
+	default:
 		order.Immediate = u.immediateDeployments()
 	}
 

@@ -33,6 +33,18 @@ func (u Upgrade) immediateDeployments() (names []string) {
 	return names
 }
 
+// otherThanPrimary names the desired Deployments that the primary Service does not select.
+func (u Upgrade) otherThanPrimary() (names []string) {
+	for _, o := range u.Desired {
+		isPrimary := func(service manifest.Object) bool { return service.ID().Name == u.Primary && selects(service, o) }
+		if object.IsDeployment(o) && !slices.ContainsFunc(u.Desired, isPrimary) {
+			names = append(names, o.ID().Name)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
 // serves reports whether a live Deployment has a ready pod, or lacks one only because it was stopped or restarted.
 func (u Upgrade) serves(live manifest.Object) bool {
 	name := live.ID().Name

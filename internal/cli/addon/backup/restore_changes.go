@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/addon/operation"
 	"zaentrum.io/zae/internal/base/effect"
 	"zaentrum.io/zae/internal/cli/shared/planview"
 	"zaentrum.io/zae/internal/cli/shared/prompt"
@@ -20,10 +21,13 @@ func addSpecRows(t *ui.Table, plan *v1alpha1.RestorePlan) {
 	if plan.SecretsChoice == v1alpha1.SecretsKept {
 		inputs = "values"
 	}
-	switch plan.DeployedVersion {
-	case "":
+	switch {
+	case plan.DataOnly:
+		t.Row("restores", "the generated values, and runs the Jobs again")
+		t.Row("keeps", "version "+plan.DeployedVersion+" with its values and secret inputs; the data is of version "+version)
+	case plan.DeployedVersion == "":
 		t.Row("installs", "version "+version+" with its "+inputs)
-	case version:
+	case plan.DeployedVersion == version:
 		t.Row("restores", "the "+inputs+" of version "+version)
 	default:
 		t.Row("restores", "version "+version+" with its "+inputs+", in place of "+plan.DeployedVersion)
@@ -56,6 +60,16 @@ func printAlerts(p *ui.Printer, plan *v1alpha1.RestorePlan) {
 	planview.PrintAlerts(p, alerts)
 }
 
+// suggestDataOnly names the alternative to a restore that also changes the addon's release.
+func (r *restorer) suggestDataOnly(plan *v1alpha1.RestorePlan) {
+	changesSpec := len(plan.Images)+len(plan.Values)+len(plan.Secrets) > 0 || plan.DeployedVersion != plan.Backup.Version
+	hasAnswered := r.o.Request.KeepSecrets != nil || r.o.Request.Revision != 0
+	if changesSpec && !hasAnswered && !plan.DataOnly && plan.DeployedVersion != "" {
+		dataOnly := v1alpha1.BackupTaskSpec{Addon: r.o.Request.Addon, DataOnly: true}
+		r.a.Err.Notef("to keep the deployed release and restore only the data: %s", operation.RestoreLike(dataOnly, plan.Backup.ID))
+	}
+}
+
 const (
 	secretsHint = "to keep the current secrets, pass --keep-secrets; to use the backup's, pass --keep-secrets=false"
 	secretsRisk = "The backup's secrets may have leaked, but its data may need them."
@@ -78,6 +92,9 @@ func (r *restorer) chooseSecrets(ctx context.Context, plan *v1alpha1.RestorePlan
 
 // undoFlags returns the flags with which the restore of a safety backup undoes a plan.
 func undoFlags(plan *v1alpha1.RestorePlan) string {
+	if plan.DataOnly {
+		return " --data-only"
+	}
 	if plan.SecretsChoice == v1alpha1.SecretsRestored {
 		return " --keep-secrets=false"
 	}

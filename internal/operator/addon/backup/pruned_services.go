@@ -74,7 +74,7 @@ func (r readSteps) refuseDefaultWithoutRows(ctx context.Context, b stored, all [
 		if !survived {
 			return failf(v1alpha1.BackupUnavailable, "the newest backup of %s leaves out the database %s; "+
 				"to restore the last one that has it: %s; to restore only the newer files, once the service exists: %s",
-				b.Addon, ref, operation.RestoreCommand(b.Addon, withRows.ID), operation.RestoreCommand(b.Addon, b.ID))
+				b.Addon, ref, operation.RestoreLike(r.task.Spec, withRows.ID), operation.RestoreLike(r.task.Spec, b.ID))
 		}
 	}
 	return nil

@@ -81,7 +81,7 @@ func (r restoreSteps) awaitStart(ctx context.Context, needsHealth bool) error {
 	}
 
 	changed := a.Generation != r.task.Status.Generation && !r.aborted()
-	if changed {
+	if changed && !r.task.Spec.DataOnly {
 		r.warn("the addon's spec was changed after the restore had written it, for example by GitOps")
 	}
 
@@ -139,7 +139,7 @@ func (r restoreSteps) awaitDecision(ctx context.Context) error {
 	}
 	return waitf("the restored addon is not healthy, so its previous data is kept; to switch back, which discards what it has written since: "+
 		"zae addon restore --cancel %[1]s; to delete the previous data: zae addon restore --accept %[1]s; %[2]s; the cause: %[3]s",
-		r.task.Name, otherBackupHint(&r.task.Status.Plan.Backup, r.task.Status.Plan.LastHealthy), r.task.Status.Restore.LastError)
+		r.task.Name, otherBackupHint(r.task.Spec, &r.task.Status.Plan.Backup, r.task.Status.Plan.LastHealthy), r.task.Status.Restore.LastError)
 }
 
 // awaitLaterTasks waits for the tasks that have begun on the restored data, and fails once one has replaced it.

@@ -80,6 +80,8 @@ func (h *Handlers) PlanRestore(c *httpx.Call, in apitype.RestoreRequest) (none a
 		return none, httpx.Invalid("revision must be at least 1")
 	case byID && byRevision, in.BeforeUpgrade && (byID || byRevision):
 		return none, httpx.Invalid("backup, beforeUpgrade and revision are mutually exclusive")
+	case in.DataOnly && in.KeepSecrets != nil && !*in.KeepSecrets:
+		return none, httpx.Invalid("dataOnly keeps the secret inputs, so keepSecrets cannot be false")
 	}
 	var shared *v1alpha1.SharedData
 	if len(in.Shared) > 0 {
@@ -94,6 +96,7 @@ func (h *Handlers) PlanRestore(c *httpx.Call, in apitype.RestoreRequest) (none a
 		Origin:        in.Origin,
 		InPlace:       in.InPlace,
 		AllowUnsaved:  in.AllowUnsaved,
+		DataOnly:      in.DataOnly,
 		KeepSecrets:   in.KeepSecrets,
 		Shared:        shared,
 	})

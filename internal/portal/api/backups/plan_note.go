@@ -10,6 +10,9 @@ import (
 // describePlan summarizes a restore for the audit log. It names values and secrets, and never quotes them.
 func describePlan(plan *v1alpha1.RestorePlan) string {
 	parts := []string{"backup " + plan.Backup.ID}
+	if plan.DataOnly {
+		parts = append(parts, "only the data")
+	}
 	add := func(label string, items []string) {
 		if len(items) > 0 {
 			parts = append(parts, label+" "+strings.Join(items, ", "))

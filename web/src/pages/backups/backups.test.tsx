@@ -107,6 +107,22 @@ it('shows what a restore brings back, and needs a choice between secrets that di
   )
 })
 
+it('plans a restore of only the data for an installed addon', async () => {
+  const plan = { backup, deployedVersion: '2.0.0', dataOnly: false }
+  serveTask('restore', { action: 'Restore' }, { phase: 'Planned', plan })
+  visit(server, { page: 'backups', name: 'example' })
+  await click('Restore example from 4f2a91c0')
+  const checkbox = await screen.findByLabelText('Restore only the data')
+
+  plan.dataOnly = true
+  fireEvent.click(checkbox)
+  await screen.findByText(/^Keeps version 2.0.0 with its values/)
+  expect(server.writes()).toContainEqual([
+    'POST /addon-backups/restore',
+    { addon: 'example', backup: backup.id, dataOnly: true },
+  ])
+})
+
 it('marks a bad backup, and shows what a recovery brings back', async () => {
   server = new FakeServer()
   serveTask(

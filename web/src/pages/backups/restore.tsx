@@ -52,6 +52,7 @@ function RestoreDialog({
   const choices = task?.status.reason === 'ChoiceNeeded' ? task.status.backups : undefined
   const confirmed = accepted || task?.spec.confirmed === true
   const confirmable = task?.status.phase === 'Planned' && !confirmed && !state.deleted
+  const changeable = confirmable || (!confirmed && task?.status.phase === 'Failed')
   const losesData = (plan?.replaces?.length ?? 0) + (plan?.deletes?.length ?? 0) > 0
   const undecided = plan?.secretsChoice === 'Undecided'
   const unconfirmed = losesData && typed.trim() !== name ? 'Type the name to confirm' : undefined
@@ -77,17 +78,20 @@ function RestoreDialog({
       actions={actions}
     >
       {plan ? <Plan plan={plan} /> : !task && !state.error && <Skeleton label="Planning the restore" />}
-      {confirmable && plan?.deployedVersion ? <ManagedRestoreNotice name={name} /> : null}
+      {confirmable && plan?.deployedVersion && !plan.dataOnly ? <ManagedRestoreNotice name={name} /> : null}
       {plan?.recovery ? (
         <RecoveryPlan recovery={plan.recovery} valuesStored={task?.status.restore?.valuesStored === true} />
       ) : null}
       {choices ? (
-        <Choices backups={choices} onChoose={(backup) => onChange({ addon: name, backup })} />
+        <Choices backups={choices} onChoose={(backup) => onChange(withBackup(request, backup))} />
       ) : (
         <TaskProgress state={state} />
       )}
       {error ? <ErrorNotice error={error} /> : null}
-      {plan?.secrets && (confirmable || (!confirmed && task?.status.phase === 'Failed')) ? (
+      {changeable && (plan?.deployedVersion || request.dataOnly) ? (
+        <DataOnly request={request} onChange={onChange} />
+      ) : null}
+      {plan?.secrets && changeable ? (
         <SecretsChoice secrets={plan.secrets} request={withBackup(request, plan.backup.id)} onChange={onChange} />
       ) : null}
       {losesData && (confirmable || task?.status.phase === 'Failed') ? (
@@ -155,6 +159,23 @@ function withBackup(request: RestoreRequest, backup: string): RestoreRequest {
   delete pinned.beforeUpgrade
   delete pinned.origin
   return pinned
+}
+
+/** Switches between a full restore and one of only the data. An earlier choice of secrets applies to neither. */
+function DataOnly({ request, onChange }: { request: RestoreRequest; onChange: (request: RestoreRequest) => void }) {
+  const change = (dataOnly: boolean) => {
+    const next = { ...request, dataOnly }
+    delete next.keepSecrets
+    onChange(next)
+  }
+  return (
+    <Checkbox
+      label="Restore only the data"
+      help="Keeps the deployed chart, values and secret inputs, and runs the addon's Jobs again."
+      checked={request.dataOnly ?? false}
+      onChange={(e) => change(e.target.checked)}
+    />
+  )
 }
 
 /** Asks which secrets to use. Neither answer is safe, so none is preselected. */
@@ -229,6 +250,9 @@ function Plan({ plan }: { plan: RestorePlan }) {
   const replaced = deployedVersion && deployedVersion !== backup.version ? `, in place of ${deployedVersion}` : ''
   const keepsSecrets = plan.secretsChoice === 'Kept'
   const inputs = keepsSecrets ? 'values' : 'values and secrets'
+  const release = plan.dataOnly
+    ? `Keeps version ${deployedVersion ?? ''} with its values and secret inputs, and runs its Jobs again on data of version ${backup.version ?? ''}`
+    : `${deployedVersion ? 'Restores' : 'Installs'} version ${backup.version ?? ''} with its ${inputs}${replaced}`
   const images = new Set(plan.images?.map(({ from, to }) => `${from} → ${to}`))
   return (
     <>
@@ -241,11 +265,7 @@ function Plan({ plan }: { plan: RestorePlan }) {
         {rows('Deletes', plan.deletes, 'bad-text')}
         {rows('Keeps the current rows of', plan.keeps)}
         {rows('Creates', plan.creates)}
-        <li>
-          {sanitize(
-            `${deployedVersion ? 'Restores' : 'Installs'} version ${backup.version ?? ''} with its ${inputs}${replaced}`,
-          )}
-        </li>
+        <li>{sanitize(release)}</li>
         {rows('Changes the image', [...images])}
         {rows('Changes the value', plan.values)}
         {keepsSecrets ? rows('Keeps the current secret', plan.secrets) : null}
