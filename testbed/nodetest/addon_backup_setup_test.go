@@ -178,7 +178,10 @@ func (b *backupHarness) entries() int {
 type taskStatus struct {
 	Phase, Message, Reason string
 	DowntimeSeconds        int
-	Backup                 struct{ ID string }
+	Backup                 struct {
+		ID   string
+		Data []string
+	}
 }
 
 // startTask creates a ZaentrumBackupTask as a user of kubectl would.

@@ -31,27 +31,25 @@ func TestPrune_ThenLostCluster(t *testing.T) {
 	b.syncLedger()
 	b.setEntries(3)
 	key := b.exec(b.ledgerPod(), `echo "$KEY"`)
-	withDatabase := b.runTask(backUpLedger+", live: true", "").Backup.ID
+	b.runTask(backUpLedger+", live: true", "")
 
 	b.kubectl("delete", "postgresclusters/ledger", "--timeout=2m")
+	b.setEntries(5)
 	b.exec(b.ledgerPod(), "echo newer >/data/note && sync")
-	filesOnly := b.runTask(backUpLedger+", live: true", "").Backup.ID
+	whilePruned := b.runTask(backUpLedger+", live: true", "").Backup.ID
 	b.kubectl("delete", "zaddon/ledger", "--timeout=2m")
 	wait.For(b, "the repository has the removal", func() error {
 		return wait.Contains(b.runRestic("snapshots", "--no-lock", "--json", "--tag", "part=installation"), "removed=")
 	})
 
-	t.Log("no restore defaults to an empty database")
+	t.Log("the newest backup creates the service again, with its rows")
 	b = withBackups(b.loseNode(node.Options{}), storage, noSchedule)
 	b.run(0, "addon restore --all --yes", "it was removed; to restore it anyway: zae addon restore ledger")
-	restoreRows, restoreFiles := "addon restore ledger --backup "+withDatabase, "addon restore ledger --backup "+filesOnly
-	t.Log(b.run(1, "addon restore ledger --yes", "leaves out the database postgres/ledger", restoreRows, restoreFiles))
-	b.run(0, restoreRows+" --yes")
-	b.run(0, restoreFiles+" --yes")
+	t.Log(b.run(0, "addon restore ledger --yes", whilePruned, "postgres/ledger"))
 
 	t.Log("the prune is reverted")
 	b.syncLedger()
-	b.checkEntries(3)
+	b.checkEntries(5)
 	b.must(wait.Equal(b.exec(b.ledgerPod(), "cat /data/note"), "newer"))
 	b.must(wait.That(b.exec(b.ledgerPod(), `echo "$KEY"`) == key, "the addon has another key"))
 }

@@ -2,6 +2,7 @@ package nodetest
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"zaentrum.io/zae/testbed/internal/wait"
@@ -12,7 +13,7 @@ func TestServicePrune_BackupAndRestore(t *testing.T) {
 	b := withBackups(newNode(t), seededStorage(t), noSchedule)
 	b.addLedger()
 	b.setEntries(3)
-	withDatabase := b.runTask(backUpLedger, "").Backup.ID
+	earlier := b.runTask(backUpLedger, "").Backup.ID
 	b.setEntries(5)
 	wantRows := func(when string) {
 		t.Helper()
@@ -25,19 +26,22 @@ func TestServicePrune_BackupAndRestore(t *testing.T) {
 	b.apply(manifest)
 	b.kubectl("delete", service, "--timeout=1m")
 
-	t.Log("a backup saves the files, and no restore replaces the database")
-	filesOnly := b.runTask(backUpLedger, "").Backup.ID
-	t.Log(b.run(0, "addon backups ledger", withDatabase, filesOnly))
-	t.Log(b.run(1, "addon restore ledger --yes --backup "+withDatabase, "postgres/ledger, which was pruned"))
+	t.Log("a backup dumps the database, and no restore replaces it")
+	whilePruned := b.runTask(backUpLedger, "").Backup
+	if !slices.Contains(whilePruned.Data, "postgres/ledger") {
+		t.Fatalf("the backup has %v, want the database of the pruned service too", whilePruned.Data)
+	}
+	t.Log(b.run(0, "addon backups ledger", earlier, whilePruned.ID))
+	t.Log(b.run(1, "addon restore ledger --yes --backup "+earlier, "postgres/ledger, which was pruned"))
 	wantRows("after the refused restore")
 
 	t.Log("the addon is removed, and the service returns before it")
 	b.run(0, "addon remove ledger --yes --wait")
 	b.waitGone("pvc/ledger")
-	b.run(1, "addon restore ledger --yes --backup "+withDatabase, "postgres/ledger, which was pruned")
+	b.run(1, "addon restore ledger --yes --backup "+earlier, "postgres/ledger, which was pruned")
 	b.apply(manifest)
 	b.run(0, "service status postgres/ledger --wait")
-	t.Log(b.run(0, "addon restore ledger --yes --backup "+filesOnly))
+	t.Log(b.run(0, "addon restore ledger --yes --backup "+earlier))
 	wantRows("after the restore of the files")
 	if got := b.entries(); got != 5 {
 		t.Errorf("the ledger has %d entries, want 5", got)

@@ -1,10 +1,10 @@
 package backup
 
 import (
-	"errors"
 	"slices"
 	"testing"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -45,18 +45,67 @@ func (c *fakeCluster) pruneService() (revert func()) {
 	}
 }
 
-func TestPrunedService_BackupsSaveTheFiles(t *testing.T) {
+// backUpWithoutDatabase takes a backup as version 0.14.0 did while the service was pruned.
+func (c *fakeCluster) backUpWithoutDatabase() *v1alpha1.Backup {
+	backup := c.await(c.start(taskSpec{Action: v1alpha1.ActionBackup, Addon: "notes", Live: true}), v1alpha1.BackupPreparing)
+	blobs := c.controller.newRun(backup).blobs
+	rec, err := blobs.requireRecord(c.Context(), blobCurrent)
+	c.must(err)
+	rec.Services = nil
+	rec.Backup.Data = without(rec.Backup.Data, []string{database.String()})
+	rec.Backup.LeftOut = []string{database.String()}
+	c.must(blobs.storeRecord(c.Context(), blobCurrent, rec))
+	return c.finish(backup, "").Backup
+}
+
+func TestPrunedService_BackupDumpsTheDatabase(t *testing.T) {
+	lost := withPostgres(t, managed)
+	lost.write("saved")
+	lost.pruneService()
+	status := lost.do(v1alpha1.ActionBackup, taskSpec{}, "")
+	lost.equal("the backup", contents(status.Backup), "[pvc/notes postgres/ledger] without []")
+	lost.equal("the warnings", status.Warnings, "[]")
+
+	t.Log("after the loss of the cluster, the restore creates the service again")
+	c := lost.successor()
+	c.contains(c.restore(taskSpec{}, "").Plan.Creates, "postgres/ledger")
+	c.expect("saved")
+}
+
+func TestPrunedService_BackupWarnsOfOverrides(t *testing.T) {
+	c := withPostgres(t, managed)
+	service := c.deleteService()
+	c.create(pruned.Record{Service: database.String(), Spec: service.Spec, Status: service.Status, HadOverrides: true}.ConfigMap(namespace))
+	c.contains(c.do(v1alpha1.ActionBackup, taskSpec{}, "").Warnings, "lacks the managed.overrides of postgres/ledger")
+}
+
+func TestPrunedService_BackupFailsWithoutWaiting(t *testing.T) {
+	c := withPostgres(t, managed)
+	c.write("saved")
+	c.sql("ALTER TABLE words ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY")
+	c.pruneService()
+	c.contains(c.do(v1alpha1.ActionBackup, taskSpec{}, v1alpha1.BackupDatabaseFailed).Message, "cannot be dumped without "+prunedService)
+
+	c.must(c.api.Delete(t.Context(), &corev1.Pod{ObjectMeta: named("main-1")}))
+	status := c.do(v1alpha1.ActionBackup, taskSpec{}, v1alpha1.BackupDatabaseFailed)
+	c.contains(status.Message, "no server is running for "+prunedService)
+	c.equal("the addon was stopped", status.StoppedAt != nil, false)
+}
+
+func TestPrunedService_LastBackupWithTheDatabaseStays(t *testing.T) {
 	c := withPostgres(t, managed)
 	withDatabase := c.diverge()
 	revert := c.pruneService()
+	filesOnly := c.backUpWithoutDatabase()
+	c.equal("the backup", contents(filesOnly), "[pvc/notes] without [postgres/ledger]")
 
-	status := c.do(v1alpha1.ActionBackup, taskSpec{}, "")
-	c.equal("the backup", contents(status.Backup), "[pvc/notes] without [postgres/ledger]")
-	c.contains(status.Warnings, "the backup leaves out the database of "+prunedService)
-
-	expired := c.passMonths()
-	c.contains(expired, status.Backup.ID)
-	c.equal("the last backup with the database has expired", slices.Contains(expired, withDatabase), false)
+	for range 5 {
+		c.clock = c.clock.AddDate(0, 0, 20)
+		c.backUpWithoutDatabase()
+	}
+	listed := c.listed()
+	c.equal("the first backup without the database is listed", slices.Contains(listed, filesOnly.ID), false)
+	c.contains(listed, withDatabase)
 
 	revert()
 	c.write("newest")
@@ -72,7 +121,7 @@ func TestPrunedService_RecoveryDoesNotDefaultToAnEmptyDatabase(t *testing.T) {
 	lost := withPostgres(t, managed)
 	withDatabase := lost.diverge()
 	lost.pruneService()
-	filesOnly := lost.backUp()
+	filesOnly := lost.backUpWithoutDatabase().ID
 
 	c := lost.successor()
 	wantRefusal := func() {
@@ -96,10 +145,10 @@ func TestPrunedService_RecoveryDoesNotDefaultToAnEmptyDatabase(t *testing.T) {
 	c.equal("the files and the rows", c.files("cat ./*")+" "+c.sql("TABLE words"), "current saved")
 }
 
-func TestPrunedService_ChangeStillWaitsForABackup(t *testing.T) {
+func TestPrunedService_BackupReleasesAChange(t *testing.T) {
 	c := withPostgres(t, managed)
 	c.write("saved")
-	revert := c.pruneService()
+	c.pruneService()
 	c.editStatus = func(s *v1alpha1.ZaentrumAddonStatus) {
 		meta.SetStatusCondition(&s.Conditions, metav1.Condition{
 			Type:   v1alpha1.ConditionReady,
@@ -110,14 +159,8 @@ func TestPrunedService_ChangeStillWaitsForABackup(t *testing.T) {
 	c.settle()
 	c.equal("the addon waits", c.addon("notes").BackupWait() != "", true)
 
-	c.do(v1alpha1.ActionBackup, taskSpec{Cause: v1alpha1.CauseUpgrade}, v1alpha1.BackupUnavailable)
-	c.equal("a requested backup", contents(c.do(v1alpha1.ActionBackup, taskSpec{}, "").Backup), "[pvc/notes] without [postgres/ledger]")
-	hold, held := errors.AsType[*Hold](c.controller.AwaitBackup(t.Context(), c.addon("notes")))
-	c.equal("the change is held", held, true)
-	c.contains(hold.Message, prunedService)
-
-	revert()
-	c.backUp()
+	status := c.do(v1alpha1.ActionBackup, taskSpec{Cause: v1alpha1.CauseUpgrade}, "")
+	c.equal("the backup", contents(status.Backup), "[pvc/notes postgres/ledger] without []")
 	c.must(c.controller.AwaitBackup(t.Context(), c.addon("notes")))
 }
 

@@ -87,7 +87,7 @@ func servicesPruned(in *Input, report func(string, *finding)) {
 		earlier := record.Earlier()
 		bound := addonNames(in.Addons, func(addon *v1alpha1.ZaentrumAddon) bool { return serviceplan.IsBound(addon, earlier) })
 		report(record.Service, &finding{
-			detail:   "it was pruned; its data is kept, but left out of the backups of " + display.JoinFirst(bound, maxNames),
+			detail:   "it was pruned; its data is kept, and is still used by " + display.JoinFirst(bound, maxNames),
 			nextText: "To bring it back, " + record.Advice() + ". To list what it has left",
 			affects:  bound,
 		})
