@@ -5,8 +5,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
@@ -149,14 +147,7 @@ func TestPrunedService_BackupReleasesAChange(t *testing.T) {
 	c := withPostgres(t, managed)
 	c.write("saved")
 	c.pruneService()
-	c.editStatus = func(s *v1alpha1.ZaentrumAddonStatus) {
-		meta.SetStatusCondition(&s.Conditions, metav1.Condition{
-			Type:   v1alpha1.ConditionReady,
-			Status: metav1.ConditionFalse,
-			Reason: v1alpha1.ReasonWaitingForBackup,
-		})
-	}
-	c.settle()
+	c.holdChange()
 	c.equal("the addon waits", c.addon("notes").BackupWait() != "", true)
 
 	status := c.do(v1alpha1.ActionBackup, taskSpec{Cause: v1alpha1.CauseUpgrade}, "")
