@@ -815,8 +815,8 @@ components:
           description: Later entries have higher ids.
           type: integer
         note:
-          description: Why the server acted, for a write that it made by itself, or
-            the backup task that the write affects.
+          description: Why the server acted, for a write that it made by itself, the
+            backup task that the write affects, or that it skips a backup.
           type: string
         outcome:
           description: One of done, replayed (an idempotent retry), refused (nothing
@@ -1995,6 +1995,10 @@ components:
           description: Secret inputs by dotted path. They are added to those already
             set.
           type: object
+        skipBackup:
+          description: Applies this change without the backup that it would wait for.
+            The plan then has the effect backup-skipped.
+          type: boolean
         temporary:
           description: Creates a temporary addon, which is not backed up and leaves
             nothing behind. It is refused for an existing addon that is not temporary.
@@ -3496,6 +3500,11 @@ components:
           additionalProperties:
             type: string
           type: object
+        skipBackup:
+          description: Applies this change without the backup that it would wait for.
+            The plan then has the effect backup-skipped. Any later patch must repeat
+            it.
+          type: boolean
         suspend:
           type: boolean
         values:

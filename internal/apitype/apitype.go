@@ -102,6 +102,8 @@ type CreateRequest struct {
 	// Creates a temporary addon, which is not backed up and leaves nothing behind. It is refused for an existing addon
 	// that is not temporary. If omitted, a temporary addon stays temporary.
 	Temporary bool `json:"temporary,omitempty"`
+	// Applies this change without the backup that it would wait for. The plan then has the effect backup-skipped.
+	SkipBackup bool `json:"skipBackup,omitempty"`
 	// If set, the request fails unless the addon is at this generation. Use 0 to require that it does not exist.
 	Generation *int64 `json:"generation,omitempty"`
 }
@@ -137,6 +139,9 @@ type PatchRequest struct {
 	KeepSuspended bool `json:"keepSuspended,omitempty"`
 	// Sets the zaentrum.io/adopt annotation and suspends the addon for planning. An empty string removes it.
 	Adopt *string `json:"adopt,omitempty"`
+	// Applies this change without the backup that it would wait for. The plan then has the effect backup-skipped. Any later
+	// patch must repeat it.
+	SkipBackup bool `json:"skipBackup,omitempty"`
 	// If set, the request fails unless the addon is at this generation.
 	Generation *int64 `json:"generation,omitempty"`
 }

@@ -67,7 +67,7 @@ type AuditChanges struct {
 	AppVersion string `json:"appVersion,omitempty"`
 	// The revision that the write restores, or plans to restore if it leaves the addon suspended.
 	RollbackTo int64 `json:"rollbackTo,omitempty"`
-	// Why the server acted, for a write that it made by itself, or the backup task that the write affects.
+	// Why the server acted, for a write that it made by itself, the backup task that the write affects, or that it skips a backup.
 	Note string `json:"note,omitempty"`
 }
 

@@ -30,13 +30,25 @@ func (h *harness) backupTasks() []string {
 	return strings.Fields(h.kubectl("get", "zaentrumbackuptasks", "-o", "name"))
 }
 
+// startOperatorWithFailingBackups replaces a stopped operator with one whose repository has no Secret.
+func (h *harness) startOperatorWithFailingBackups() {
+	h.Helper()
+	h.kubectl("create", "role", "backups", "--verb=create", "--resource=zaentrumbackuptasks")
+	h.kubectl("create", "rolebinding", "backups", "--role=backups", "--serviceaccount="+h.Namespace+":zae-operator")
+	_, err := h.AddOperator(h.ctx, stack.OperatorOptions{Name: "backups-" + h.Namespace, Args: []string{
+		"--backup-repository=s3:https://s3.invalid/backups", "--backup-secret=missing",
+		"--backup-image=zae:1", "--backup-restic-image=restic:1", "--backup-postgres-image=postgres:1",
+	}})
+	h.must(err)
+}
+
 // Simulated pods can neither write nor read a backup, so this covers the suggestions that do without one.
 func TestSuggestions_BackupAndRestore(t *testing.T) {
 	slow(t)
 	h := newHarness(t)
 	h.login()
 	notes := h.initChart("notes", "--image", "registry.invalid/notes:1", "--data", "/data")
-	h.zae(0, "addon", "add", notes, "--yes", "--wait")
+	h.zae(0, "addon", "add", notes, "--mode", "shared", "--yes", "--wait")
 	h.must(h.Operator.Stop())
 
 	waitForTask := func() { wait.For(h, "the task exists", func() error { return wait.Len(h.backupTasks(), 1) }) }
@@ -55,13 +67,7 @@ func TestSuggestions_BackupAndRestore(t *testing.T) {
 	}
 
 	t.Log("an upgrade can be withdrawn, or skip a backup that fails, here because the repository's Secret is missing")
-	h.kubectl("create", "role", "backups", "--verb=create", "--resource=zaentrumbackuptasks")
-	h.kubectl("create", "rolebinding", "backups", "--role=backups", "--serviceaccount="+h.Namespace+":zae-operator")
-	_, err := h.AddOperator(h.ctx, stack.OperatorOptions{Name: "backups-" + h.Namespace, Args: []string{
-		"--backup-repository=s3:https://s3.invalid/backups", "--backup-secret=missing",
-		"--backup-image=zae:1", "--backup-restic-image=restic:1", "--backup-postgres-image=postgres:1",
-	}})
-	h.must(err)
+	h.startOperatorWithFailingBackups()
 	h.editFile(filepath.Join(notes, "Chart.yaml"), "(?m)^version: .*", "version: 0.2.0")
 	upgrade := []string{"addon", "upgrade", "notes", "--chart", notes, "--yes", "--wait", "--timeout", "2m"}
 	h.checkOutput(h.zae(1, upgrade...), "stays queued.*to withdraw it: zae addon rollback notes --revision 1")

@@ -137,10 +137,12 @@ type baseline struct {
 	before   *apitype.AddonChart // nil for a new addon
 	secrets  map[string]string   // the secret inputs that the change sets
 	planOnly bool                // the change suspends the addon, so it always has an effect
+	// skipsBackup is set by --skip-backup, which releases the same change if that already waits for a backup.
+	skipsBackup bool
 }
 
 func (ch *change) baseline() baseline {
-	return baseline{name: ch.name, before: ch.before, secrets: ch.values.Secrets, planOnly: ch.flags.planOnly}
+	return baseline{name: ch.name, before: ch.before, secrets: ch.values.Secrets, planOnly: ch.flags.planOnly, skipsBackup: ch.flags.skipBackup}
 }
 
 // isNoopPlan reports whether neither the spec nor any object of a deployed addon changes. It is false with --plan-only.
@@ -165,7 +167,8 @@ func (b baseline) sameExceptSources(doc *apitype.AddonChart) bool {
 
 // isNoopPatch reports whether a values-only patch would leave a deployed addon unchanged.
 func (b baseline) isNoopPatch(patch apitype.PatchRequest) bool {
-	if b.before.Suspended || b.planOnly {
+	endsBackupWait := b.skipsBackup && b.before.BackupWait != ""
+	if b.before.Suspended || b.planOnly || endsBackupWait {
 		return false
 	}
 	setsRoute := patch.Route != nil && !route.SameChoice(patch.Route, b.before.Route)

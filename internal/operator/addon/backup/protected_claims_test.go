@@ -42,7 +42,7 @@ func TestProtectedClaim_IsBackedUpUntilTheRevisionIsHealthy(t *testing.T) {
 	c.protectClaim(false)
 	backup := c.do(v1alpha1.ActionBackup, taskSpec{}, "").Backup
 	c.equal("the backup", contents(backup), "[pvc/notes] without []")
-	c.equal("the plan of an upgrade", c.controller.Effects(c.addon("notes")), "[backs up the addon first, and stops it for that]")
+	c.equal("the plan of an upgrade", c.controller.Effects(c.addon("notes")), "[{backup-first backs up the addon first, and stops it for that}]")
 
 	c.writePrivate("current")
 	c.restore(taskSpec{Backup: backup.ID}, "")
@@ -59,7 +59,7 @@ func TestProtectedClaim_IsSavedWithoutAStopOnceTheRevisionIsHealthy(t *testing.T
 	status := c.do(v1alpha1.ActionBackup, taskSpec{}, "")
 	c.equal("the backup", contents(status.Backup), "[pvc/notes] without []")
 	c.equal("stopped", status.StoppedAt != nil, false)
-	c.equal("the plan of an upgrade", c.controller.Effects(c.addon("notes")), "[backs up the addon first]")
+	c.equal("the plan of an upgrade", c.controller.Effects(c.addon("notes")), "[{backup-first backs up the addon first}]")
 
 	t.Log("a backup without the PVC leaves its files alone")
 	c.kill(jobSaveKept)

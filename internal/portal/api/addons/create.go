@@ -105,6 +105,7 @@ func (s *Service) createMutation(ctx context.Context, in apitype.CreateRequest) 
 				r.SetAnnotation(v1alpha1.AnnotationAdopt, in.Adopt)
 			}
 		},
+		stamp: func(r *cluster.Resource, generation int64) { recordSkipBackup(ctx, r, generation, in.SkipBackup) },
 	}, nil
 }
 

@@ -124,6 +124,7 @@ func (s *Service) patchMutation(ctx context.Context, name string, in apitype.Pat
 				r.SetAnnotation(v1alpha1.AnnotationAdopt, adopt)
 			}
 		},
+		stamp: func(r *cluster.Resource, generation int64) { recordSkipBackup(ctx, r, generation, in.SkipBackup) },
 	}, nil
 }
 
