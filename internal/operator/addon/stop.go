@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/addon/redaction"
@@ -133,8 +134,8 @@ func isStopped(a *v1alpha1.ZaentrumAddon, deployment metav1.Object) bool {
 	return metav1.IsControlledBy(deployment, a) && deployment.GetAnnotations()[v1alpha1.AnnotationResume] != ""
 }
 
-// stop scales the addon to zero and then acknowledges the requests. An addon's reconciles never overlap, so no apply
-// can follow the acknowledgment.
+// stop scales the addon to zero, its workers first, and then acknowledges the requests. An addon's reconciles never overlap,
+// so no apply can follow the acknowledgment.
 func (r *reconciler) stop(
 	ctx context.Context,
 	a *v1alpha1.ZaentrumAddon,
@@ -145,8 +146,19 @@ func (r *reconciler) stop(
 		return nil, err
 	}
 
-	r.announceStop(ctx, a, func(string) bool { return true })
-	err := r.editDeployments(ctx, a, func(d *appsv1.Deployment) bool {
+	objects, err := resources.Cached(ctx, r.client, client.ObjectKeyFromObject(a), "Service", "Deployment")
+	if err != nil {
+		return nil, err
+	}
+	order := newStopOrder(objects, r.engine.Cluster.Pods(owner(a)))
+	if !order.awaitsWorkers() {
+		r.announceStop(ctx, a, order.stops)
+	}
+
+	err = r.editDeployments(ctx, a, func(d *appsv1.Deployment) bool {
+		if !order.stops(d.Name) {
+			return false
+		}
 		changed := preserveModes(d, r.backups.HidesFiles(a))
 		if state := resumeStateOf(d); state.ForJobs { // from now on, the end of the copy starts it
 			resumeState{Replicas: state.Replicas, Bindings: bindings}.store(d)
@@ -166,12 +178,15 @@ func (r *reconciler) stop(
 		return nil, err
 	}
 
-	var requesters []string
+	requesters := describeRequesters(requests)
+	if order.awaitsWorkers() {
+		return r.heldOutcome(ctx, a, v1alpha1.ReasonStopped,
+			"stopping for "+requesters+"; it serves requests until its workers have exited: "+display.JoinFirst(order.pods, 5))
+	}
+
 	for i := range requests {
 		secret := resources.MetadataOf(&requests[i])
 		request := secret.Annotations[v1alpha1.AnnotationStop]
-		requester, _, _ := strings.Cut(request, ":")
-		requesters = append(requesters, requester)
 		if secret.Annotations[v1alpha1.AnnotationStopped] == request {
 			continue
 		}
@@ -183,9 +198,17 @@ func (r *reconciler) stop(
 		}
 	}
 
+	return r.heldOutcome(ctx, a, v1alpha1.ReasonStopped, "stopped while "+requesters+" copies its data; changes are applied afterwards")
+}
+
+func describeRequesters(requests []unstructured.Unstructured) string {
+	var requesters []string
+	for i := range requests {
+		requester, _, _ := strings.Cut(requests[i].GetAnnotations()[v1alpha1.AnnotationStop], ":")
+		requesters = append(requesters, requester)
+	}
 	slices.Sort(requesters)
-	return r.heldOutcome(ctx, a, v1alpha1.ReasonStopped,
-		"stopped while "+strings.Join(requesters, " and ")+" copies its data; changes are applied afterwards")
+	return strings.Join(requesters, " and ")
 }
 
 // resume starts the stopped Deployments that may start, and reports whether others remain.

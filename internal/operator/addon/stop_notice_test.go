@@ -29,18 +29,22 @@ func TestStopNotice_PrecedesTheChangeOfTheDeployment(t *testing.T) {
 		proxy  func(*fixture)
 		change func(*fixture)
 		want   string
+		// hasWorker adds a pod of the worker, for which a stop would wait.
+		hasWorker bool
 	}{
-		"Recreate":       {direct, restart("example"), "example-1-a"},
-		"rolling update": {direct, restart("example-worker"), ""},
-		"stop":           {direct, stop, "example-1-a,example-worker-1-a"},
-		"another proxy":  {func(*fixture) {}, stop, ""},
+		"Recreate":       {direct, restart("example"), "example-1-a", true},
+		"rolling update": {direct, restart("example-worker"), "", true},
+		"stop":           {direct, stop, "example-1-a", false},
+		"another proxy":  {func(*fixture) {}, stop, "", false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			h := newFixture(t, tc.proxy)
 			h.create(h.example(), v1alpha1.PhaseInstalling)
 			h.addCachedPod("example")
-			h.addCachedPod("example-worker")
+			if tc.hasWorker {
+				h.addCachedPod("example-worker")
+			}
 
 			announced := h.watchAnnouncement()
 			tc.change(h)

@@ -9,6 +9,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/test/wait"
@@ -80,6 +81,43 @@ func TestStop_HoldsChangesAndResumes(t *testing.T) {
 	}
 	h.edit(&corev1.Secret{}, stoppedSecret, release)
 	h.waitReplicas("1 3")
+}
+
+func TestStop_PrimaryServesUntilWorkersHaveExited(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	h.create(h.example(), v1alpha1.PhaseInstalling)
+	h.addCachedPod("example-worker")
+	secret := &corev1.Secret{}
+	request := func(value string) {
+		h.edit(secret, stoppedSecret, fmt.Sprintf(`{"metadata":{"annotations":{%q:%s}}}`, v1alpha1.AnnotationStop, value))
+	}
+	acknowledged := func() bool {
+		return h.exists(secret, stoppedSecret) && secret.Annotations[v1alpha1.AnnotationStopped] != ""
+	}
+	awaitWorker := func() {
+		t.Helper()
+		h.waitMessage("example", v1alpha1.PhaseInstalling, "until its workers have exited: pod/example-worker-1-a")
+		if got := h.replicas(); got != "1 0" || acknowledged() {
+			t.Fatalf("while the worker exits, the replicas are %s, want 1 0; the stop is acknowledged: %t", got, acknowledged())
+		}
+	}
+
+	request(`"backup/canceled:a"`)
+	awaitWorker()
+	request("null")
+	h.waitReplicas("1 2")
+	h.waitFor("the stop has ended", func() bool { return !h.getAddon("example").Stopped() })
+
+	request(`"backup/nightly:b"`)
+	awaitWorker()
+	pod := &corev1.Pod{}
+	h.must(h.Get(t.Context(), h.key("example-worker-1-a"), pod))
+	h.must(h.Delete(t.Context(), pod, client.GracePeriodSeconds(0)))
+	h.waitFor("the stop is acknowledged", acknowledged)
+	if got := h.replicas(); got != "0 0" {
+		t.Errorf("the stop was acknowledged with the replicas %s", got)
+	}
 }
 
 func TestStop_NeverResumesWithTheOldConnection(t *testing.T) {

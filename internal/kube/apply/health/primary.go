@@ -35,6 +35,28 @@ func selectedBy(objects manifest.Set, service string) (selected manifest.Set, fo
 	return selected, true
 }
 
+// Workers names the Deployments that no Service selects. It returns nil unless one that a Service selects asks for a pod.
+func Workers(objects manifest.Set) (names []string) {
+	var serving manifest.Set
+	for _, o := range objects {
+		if object.Is(o, "", "Service") {
+			selected, _ := selectedBy(objects, o.ID().Name)
+			serving = append(serving, selected...)
+		}
+	}
+	if !slices.ContainsFunc(serving, desiresPods) {
+		return nil
+	}
+
+	for _, o := range objects {
+		_, serves := serving.Find(o.ID())
+		if object.IsDeployment(o) && !serves {
+			names = append(names, o.ID().Name)
+		}
+	}
+	return names
+}
+
 func desiresPods(o manifest.Object) bool {
 	return object.IsDeployment(o) && intAt(o.Unstructured(), 1, "spec", "replicas") > 0
 }

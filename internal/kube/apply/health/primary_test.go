@@ -47,6 +47,28 @@ func TestCheckPrimary(t *testing.T) {
 	}
 }
 
+func TestWorkers(t *testing.T) {
+	service := func(app string) string {
+		return fmt.Sprintf("\n---\napiVersion: v1\nkind: Service\nmetadata: {name: %s}\nspec: {selector: {app: %[1]s}}", app)
+	}
+	workload := func(app string, replicas int) string {
+		return fmt.Sprintf("\n---\napiVersion: apps/v1\nkind: Deployment\nmetadata: {name: %s}\n"+
+			"spec: {replicas: %d, template: {metadata: {labels: {app: %[1]s}}}}", app, replicas)
+	}
+	others := workload("cache", 1) + workload("nightly", 1)
+	for name, tc := range map[string]struct{ objects, want string }{
+		"two workers":          {service("web") + workload("web", 1) + others, "cache nightly"},
+		"behind a Service":     {service("web") + service("cache") + workload("web", 1) + others, "nightly"},
+		"the primary has none": {service("web") + workload("web", 0) + others, ""},
+		"no Service":           {others, ""},
+	} {
+		objects := decodeSet(t, strings.TrimPrefix(tc.objects, "\n---\n"))
+		if got := strings.Join(health.Workers(objects), " "); got != tc.want {
+			t.Errorf("%s: got the workers %q, want %q", name, got, tc.want)
+		}
+	}
+}
+
 func decodeSet(t *testing.T, text string) (objects manifest.Set) {
 	t.Helper()
 	documents, err := manifest.Decode([]byte(text))
