@@ -3,6 +3,7 @@ package backup
 import (
 	"testing"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -60,4 +61,15 @@ func TestUpgradeBackup_OvertakenOneHasAnotherCause(t *testing.T) {
 
 	taken := c.finish(backup, "").Backup
 	c.equal("the revision and the cause", []any{taken.Revision, taken.Cause}, []any{2, v1alpha1.CauseRequest})
+}
+
+func TestUpgradeBackup_HoldNamesADebuggingPod(t *testing.T) {
+	c := newCluster(t)
+	c.holdChange()
+	shell := &corev1.Pod{ObjectMeta: named("notes-debug", v1alpha1.LabelAddon, "notes")}
+	shell.OwnerReferences = []metav1.OwnerReference{{Kind: "Deployment", Name: "notes"}}
+	c.create(shell)
+	c.await(c.start(taskSpec{Action: v1alpha1.ActionBackup, Addon: "notes", Cause: v1alpha1.CauseUpgrade}), v1alpha1.BackupPending)
+	c.contains(c.controller.AwaitBackup(t.Context(), c.addon("notes")),
+		"the backup is waiting, because addon/notes has a debugging pod from zae addon exec; to end it: kubectl -n zaentrum delete pod notes-debug")
 }
