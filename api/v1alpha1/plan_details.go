@@ -109,7 +109,8 @@ const (
 	DetailUnreachable = "primary-without-pods" // the primary Service selects no pods
 	DetailBackupFirst = "backup-first"         // the addon is backed up before the change
 
-	DetailBackupSkipped = "backup-skipped" // the change is applied without the backup that it would wait for
+	DetailBackupSkipped    = "backup-skipped"          // the change is applied without the backup that it would wait for
+	DetailStoppedForBackup = "pods-stopped-for-backup" // the addon has no pods while it is backed up before the change
 
 	DetailRunsFirst     = "job-runs-first"       // a pre-upgrade Job must complete before any serving Deployment changes
 	DetailStoppedForJob = "pods-stopped-for-job" // a Deployment has no pods while a pre-upgrade Job uses its PVC

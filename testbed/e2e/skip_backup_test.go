@@ -32,7 +32,7 @@ func TestSkipBackup(t *testing.T) {
 	h.checkOutput(h.zae(0, "audit", "notes"), "install addon.*without a backup")
 
 	t.Log("the next change waits, until its command is repeated with the flag")
-	run(1, "rollback notes --yes --wait", "backs up the addon first", waits)
+	run(1, "rollback notes --yes --wait", "backs up the addon first", "(?s)Downtime.*the addon stops while it is backed up", waits)
 	wantTag("v2")
 	run(0, "rollback notes --skip-backup --yes --wait", skips)
 	wantTag("1")

@@ -38,6 +38,7 @@ func TestSummary_WhatNeedsConfirmation(t *testing.T) {
 		"an invalid deployed version": {chartChange("next", "1.0.0"), "", false},
 		"a replaced key":              {stored(v1alpha1.PlanWarnings, v1alpha1.DetailKeyReplaced, "key"), effect.AlertData, true},
 		"another chart":               {chartChange("wiki", "notes"), "", false},
+		"downtime for a backup":       {stored(v1alpha1.PlanEffects, v1alpha1.DetailStoppedForBackup, ""), effect.AlertDowntime, false},
 		"downtime":                    {stored(v1alpha1.PlanEffects, v1alpha1.DetailPodsStopped, ""), effect.AlertDowntime, false},
 	} {
 		s := plan.Summarize(tc.plan)

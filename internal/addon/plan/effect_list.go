@@ -28,6 +28,7 @@ var otherEffectKinds = map[string]effect.Kind{
 	v1alpha1.DetailAddressRemoved:      effect.Address,
 	v1alpha1.DetailPodsStopped:         effect.Downtime,
 	v1alpha1.DetailStoppedForJob:       effect.Downtime,
+	v1alpha1.DetailStoppedForBackup:    effect.Downtime,
 	v1alpha1.DetailKept:                effect.Kept,
 	v1alpha1.DifferenceReplicasChanged: effect.Downtime,
 }

@@ -42,7 +42,8 @@ func TestProtectedClaim_IsBackedUpUntilTheRevisionIsHealthy(t *testing.T) {
 	c.protectClaim(false)
 	backup := c.do(v1alpha1.ActionBackup, taskSpec{}, "").Backup
 	c.equal("the backup", contents(backup), "[pvc/notes] without []")
-	c.equal("the plan of an upgrade", c.controller.Effects(c.addon("notes")), "[{backup-first backs up the addon first, and stops it for that}]")
+	c.equal("the plan of an upgrade", c.controller.Effects(c.addon("notes")),
+		"[{backup-first backs up the addon first} {pods-stopped-for-backup the addon stops while it is backed up}]")
 
 	c.writePrivate("current")
 	c.restore(taskSpec{Backup: backup.ID}, "")
