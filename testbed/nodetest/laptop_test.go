@@ -170,6 +170,9 @@ func (l *laptop) checkStorageCredentials() {
 	}
 	l.shell("zae install --yes --set addonBackups.repository=s3:"+l.serveS3()+"/backups", "backups will fail", "rejected the credentials")
 	l.runWithin(10, "zae install --set addonBackups.secretName=corrected", "zae-backups → corrected", "take a first backup")
+	wait.For(l, "no task reports that the repository does not exist", func() error {
+		return wait.NotContains(l.kubectl("get", "zaentrumbackuptasks"), "the repository does not exist")
+	})
 }
 
 // runWithin runs a command on a narrow terminal, and checks the length and the content of its output.
