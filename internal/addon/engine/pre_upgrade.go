@@ -4,6 +4,8 @@ import (
 	"context"
 	"slices"
 
+	corev1 "k8s.io/api/core/v1"
+
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/engine/preupgrade"
 	"zaentrum.io/zae/internal/addon/plan"
@@ -17,7 +19,8 @@ import (
 
 // orderUpgrade returns the next action of a plan that has to wait for its pre-upgrade Jobs, and nil for any other plan.
 func (e *Engine) orderUpgrade(ctx context.Context, r Request, owner apply.Owner, p *Previewed) (*preupgrade.Order, error) {
-	jobs := p.preUpgradeJobs(r)
+	pods := e.Cluster.Pods(owner)
+	jobs := p.preUpgradeJobs(r, pods)
 	adopts := slices.ContainsFunc(p.Observed.Adopted, func(id manifest.ID) bool { return id.Kind == "Deployment" })
 	if len(jobs) == 0 || r.UpgradedRevision == nil || adopts {
 		return nil, nil
@@ -32,7 +35,6 @@ func (e *Engine) orderUpgrade(ctx context.Context, r Request, owner apply.Owner,
 	}
 
 	change := object.Hash([]any{owner.UID, p.Chart.Facts.Digest, p.Checksum})
-	pods := e.Cluster.Pods(owner)
 	deployed := health.Assess(p.Observed.Owned, pods, health.Recorded{Components: r.Components}, e.now())
 	upgrade := preupgrade.Upgrade{
 		Previous:   *previous,
@@ -48,20 +50,23 @@ func (e *Engine) orderUpgrade(ctx context.Context, r Request, owner apply.Owner,
 }
 
 // preUpgradeJobs returns the Jobs that an upgrade waits for. One that the chart suspends would never complete.
-func (p *Previewed) preUpgradeJobs(r Request) (jobs []preupgrade.Job) {
+func (p *Previewed) preUpgradeJobs(r Request, pods []*corev1.Pod) (jobs []preupgrade.Job) {
 	for _, job := range p.Objects.InApplyOrder() {
 		if object.IsPreUpgradeJob(job) && !values.At[bool](job.Tree, "spec", "suspend") {
-			jobs = append(jobs, preupgrade.Job{Object: job, State: p.desiredRunState(r, job.ID())})
+			jobs = append(jobs, preupgrade.Job{Object: job, State: p.desiredRunState(r, job.ID(), pods)})
 		}
 	}
 	return jobs
 }
 
 // desiredRunState returns the state of the run of a Job that the plan asks for, or JobWaiting if it has not been created.
-func (p *Previewed) desiredRunState(r Request, id manifest.ID) v1alpha1.JobState {
+func (p *Previewed) desiredRunState(r Request, id manifest.ID, pods []*corev1.Pod) v1alpha1.JobState {
 	live, exists := p.Observed.Owned.Find(id)
 	desired, isDesired := p.Desired.Find(id)
 	if exists && isDesired && !live.IsTerminating() && runOf(live) == runOf(desired) {
+		if health.HasSucceeded(live, pods) {
+			return v1alpha1.JobComplete
+		}
 		return health.RunOf(live).State
 	}
 	if !slices.Contains(p.SkippedJobs, id) {
@@ -114,8 +119,9 @@ func (e *Engine) assessWait(r Request, owner apply.Owner, c *Converged) health.S
 
 	// The new primary Service may select no pod yet, so it is not checked.
 	status := e.Assess(owner, live, "", health.Recorded{Components: r.Components, Jobs: r.Jobs, Revised: r.Revised})
+	pods := e.Cluster.Pods(owner)
 	var waiting []manifest.ID
-	for _, job := range c.preUpgradeJobs(r) {
+	for _, job := range c.preUpgradeJobs(r, pods) {
 		_, exists := live.Find(job.ID())
 		if job.State == v1alpha1.JobWaiting && !exists {
 			waiting = append(waiting, job.ID())
@@ -128,7 +134,7 @@ func (e *Engine) assessWait(r Request, owner apply.Owner, c *Converged) health.S
 	}
 	isOtherRun := func(run v1alpha1.JobRun) bool { return !slices.Contains(c.Order.Jobs, run.Name) }
 	recorded := health.Recorded{Jobs: slices.DeleteFunc(slices.Clone(status.Jobs), isOtherRun)}
-	ofJobs := health.Assess(slices.DeleteFunc(live, isOtherWorkload), e.Cluster.Pods(owner), recorded, e.now())
+	ofJobs := health.Assess(slices.DeleteFunc(live, isOtherWorkload), pods, recorded, e.now())
 
 	status.Advice = ""
 	switch {

@@ -69,10 +69,7 @@ func jobOf(o manifest.Object, pods []*corev1.Pod, live manifest.Set, grace *grac
 	}}
 
 	status := object.Map(o.Tree["status"])
-	pods = filter(pods, func(p *corev1.Pod) bool {
-		ref := controller(p)
-		return ref.Kind == "Job" && ref.Name == j.Name && ref.UID == u.GetUID()
-	})
+	pods = podsOfJob(u, pods)
 
 	worst := worstProblem(pods, live)
 	if slices.ContainsFunc(pods, isRunning) { // the command does start
@@ -128,6 +125,25 @@ func jobOf(o manifest.Object, pods []*corev1.Pod, live manifest.Set, grace *grac
 	}
 
 	return j
+}
+
+func podsOfJob(job *unstructured.Unstructured, pods []*corev1.Pod) []*corev1.Pod {
+	return filter(pods, func(p *corev1.Pod) bool {
+		ref := controller(p)
+		return ref.Kind == "Job" && ref.Name == job.GetName() && ref.UID == job.GetUID()
+	})
+}
+
+// HasSucceeded reports whether the one pod that a Job needs has succeeded. The Job controller records that a second later.
+func HasSucceeded(job manifest.Object, pods []*corev1.Pod) bool {
+	u := job.Unstructured()
+	failed := condition(u, "FailureTarget").status == "True" || condition(u, "Failed").status == "True"
+	if failed || intAt(u, 0, "spec", "completions") != 1 {
+		return false
+	}
+	return slices.ContainsFunc(podsOfJob(u, pods), func(p *corev1.Pod) bool {
+		return p.Status.Phase == corev1.PodSucceeded && p.DeletionTimestamp == nil // a deleted pod may exit with 0 halfway
+	})
 }
 
 // failureReason joins the reason of a Job's Failed condition with its cause.

@@ -201,3 +201,28 @@ func TestAssess_JobKeepsItsCause(t *testing.T) {
 		}
 	}
 }
+
+func TestHasSucceeded(t *testing.T) {
+	const failing = "conditions: [{type: FailureTarget, status: 'True'}]"
+	for name, tc := range map[string]struct {
+		spec, status, owner, phase string
+		deleted, want              bool
+	}{
+		"succeeded":           {"completions: 1", "active: 1", "j", "Succeeded", false, true},
+		"running":             {"completions: 1", "active: 1", "j", "Running", false, false},
+		"failed":              {"completions: 1", "active: 1", "j", "Failed", false, false},
+		"deleted":             {"completions: 1", "active: 1", "j", "Succeeded", true, false},
+		"past its deadline":   {"completions: 1", failing, "j", "Succeeded", false, false},
+		"another Job's pod":   {"completions: 1", "active: 1", "other", "Succeeded", false, false},
+		"several completions": {"completions: 2", "active: 1", "j", "Succeeded", false, false},
+		"a work queue":        {"parallelism: 2", "active: 1", "j", "Succeeded", false, false},
+	} {
+		pod := podOf(t, "Job", tc.owner, "phase: "+tc.phase)
+		if tc.deleted {
+			pod.DeletionTimestamp = atMinute(0)
+		}
+		if got := health.HasSucceeded(applytest.Parse(t, job("j", tc.spec, tc.status))[0], pods{health.SlimPod(pod)}); got != tc.want {
+			t.Errorf("%s: got %t, want %t", name, got, tc.want)
+		}
+	}
+}
