@@ -117,18 +117,26 @@ func (rec *record) splitValues(inline [][]string) (secret, plain map[string]any)
 	return secret, plain
 }
 
+// secretSource returns the entry of valuesFrom that sets the secret at a path.
+func (rec *record) secretSource(path []string) (_ v1alpha1.ValuesSource, found bool) {
+	for _, source := range slices.Backward(rec.Addon.Spec.ValuesFrom) {
+		if _, sets := values.Get(rec.valuesOf(source), path); sets && rec.isSecret(source) {
+			return source, true
+		}
+	}
+	return v1alpha1.ValuesSource{}, false
+}
+
 // secretName names the secret at a path. The keys in a Secret's values document may be secret too, so that is named as a whole.
 func (rec *record) secretName(path []string) string {
-	for _, source := range slices.Backward(rec.Addon.Spec.ValuesFrom) {
-		if _, sets := values.Get(rec.valuesOf(source), path); !sets || !rec.isSecret(source) {
-			continue
-		}
-		if source.TargetPath == "" {
-			return "values in " + carryover.SourceName(source)
-		}
-		return source.TargetPath
+	source, found := rec.secretSource(path)
+	if !found {
+		return values.JoinPath(path)
 	}
-	return values.JoinPath(path)
+	if source.TargetPath == "" {
+		return "values in " + carryover.SourceName(source)
+	}
+	return source.TargetPath
 }
 
 // withSecretsOf returns a copy of the record with the secret inputs of another. Its generated values and its bindings stay,
