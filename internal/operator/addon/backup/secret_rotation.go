@@ -44,15 +44,14 @@ func (r valuesComparer) keepRotated(ctx context.Context, previous, restored *rec
 func (rec *record) withSecretAt(path []string, other *record) *record {
 	out := *rec
 	source, isSet := other.secretSource(path)
-	sources := slices.DeleteFunc(slices.Clone(rec.Addon.Spec.ValuesFrom), func(s v1alpha1.ValuesSource) bool {
+	out.Addon.Spec.ValuesFrom = slices.DeleteFunc(slices.Clone(rec.Addon.Spec.ValuesFrom), func(s v1alpha1.ValuesSource) bool {
 		return s == source || (rec.isSecret(s) && s.TargetPath == values.JoinPath(path))
 	})
-	out.Addon.Spec.ValuesFrom = sources
 	if !isSet {
 		return &out
 	}
 
-	out.Addon.Spec.ValuesFrom = append(sources, source)
+	out.Addon.Spec.ValuesFrom = append(out.Addon.Spec.ValuesFrom, source)
 	out.Secrets = slices.Clone(rec.Secrets)
 	rotated := other.secret(source.Name)
 	if s := out.secret(source.Name); s != nil { // its other keys return
