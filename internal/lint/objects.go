@@ -127,7 +127,7 @@ func (l *linter) checkJob(o manifest.Object, index int) {
 	if isMigration && !runsFirst(o) && !l.chart.Wrapped.Contains(o) {
 		l.addField("migration-order", o, "metadata.name", "the new version can serve requests before this Job has run; add the annotation helm.sh/hook: pre-upgrade", index)
 	}
-	if spec["backoffLimit"] == int64(0) {
+	if spec["backoffLimit"] == int64(0) && !runsFirst(o) { // a migration's retries would only delay the report of its failure
 		l.addField("job-runs-again", o, "spec.backoffLimit", "is 0, so one failure leaves the addon degraded until the Job changes", index)
 	}
 }
