@@ -69,7 +69,7 @@ func TestPipeline_CommentDescribesDeploy(t *testing.T) {
 	p.deploy("Job/shop-migrate", "its last run failed|which had failed")
 	failJob()
 	p.editFile(p.path("chart/templates/config.yaml"), `BANNER`, "HEADLINE")
-	p.deploy("ConfigMap/shop Job/shop-migrate", "its last run failed")
+	p.deploy("ConfigMap/shop "+rerunByValues, "its last run failed", "variables")
 
 	t.Log("a suspension")
 	p.zae(0, "addon", "suspend", "shop")

@@ -69,6 +69,8 @@ func TestRemoval_ChoiceOutlastsAnApply(t *testing.T) {
 		t.Fatal("the PVC or the generated value was replaced")
 	}
 	h.kubectl("label", "secret", "zaentrum-addon-"+name+"-generated", "zaentrum.io/keep-") // it would outlive any removal
+	// The removal's plan comes from the status, which the stopped operator cannot update.
+	h.waitField("zaddon/"+name, ".status.valuesSecrets[*].kept", "")
 	if r := h.removeWhile(name, func() { h.applyAsFlux(protected) }, "--keep-data=false"); strings.Contains(r.Stdout, "kept") {
 		t.Errorf("the removal reports kept objects: %s", r)
 	}
