@@ -221,7 +221,7 @@ func testShopBranchRemoval(h shopHarness) {
 		h.script("", "remove-branch", number)
 	}
 	h.waitNothingNamed("shop-pr-")
-	h.must(wait.NotContains(h.kubectl("get", "cronjobs,jobs,zbackups", "-o", "yaml"), "shop-pr-"))
+	h.must(wait.NotContains(h.kubectl("get", "cronjobs,jobs,zaentrumbackuptasks", "-o", "yaml"), "shop-pr-"))
 	h.must(wait.NotContains(h.run(0, "addon list --kept").Stdout, "shop-pr-"))
 	h.must(wait.NotContains(h.runRestic("snapshots", "--json"), "shop-pr-"))
 	h.must(wait.Contains(h.fetch(http.MethodGet, "shop"), "Winter sale"))
