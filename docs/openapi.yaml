@@ -1218,6 +1218,10 @@ components:
           description: EndJobs lets a backup delete the addon's running Jobs instead
             of waiting for them. A restore always does.
           type: boolean
+        from:
+          description: From names another addon of the same chart, whose backup is
+            copied into this one. It requires DataOnly.
+          type: string
         giveUp:
           description: GiveUp ends a restore in the phase Blocked, and starts the
             addon on its data as it is.
@@ -1228,8 +1232,8 @@ components:
           type: boolean
         keepSecrets:
           description: KeepSecrets decides between an installed addon's secret inputs
-            (true) and the backup's (false). If they differ, a restore without it
-            fails.
+            (true) and the backup's (false). With From, it decides between their generated
+            values instead. If they differ, a restore without it fails.
           type: boolean
         live:
           description: Live keeps the addon running during a backup, so its files
@@ -4668,6 +4672,10 @@ components:
           description: DeployedVersion is the addon's version before the restore.
             It is empty if the addon is not installed.
           type: string
+        from:
+          description: From is the other addon whose data is copied. Backup then has
+            that addon's names, and the other fields this one's.
+          type: string
         images:
           description: Images lists the images that change.
           items:
@@ -4713,7 +4721,8 @@ components:
           description: Route is the route of an addon that is not installed.
         secrets:
           description: Secrets names the secret inputs that differ from the backup's,
-            and SecretsChoice is what the restore does with them.
+            and SecretsChoice is what the restore does with them. With From, they
+            are the generated values instead.
           items:
             type: string
           type: array
@@ -4807,14 +4816,21 @@ components:
           description: Restores only the files, databases and generated values of
             an installed addon, and runs its Jobs again.
           type: boolean
+        from:
+          description: Copies the data from a backup of this other addon, which has
+            the same chart and is not changed. It implies dataOnly, and cannot be
+            combined with beforeUpgrade, revision or shared. An API token must cover
+            both addons.
+          type: string
         inPlace:
           description: Deletes the current data first, for volumes that have no room
             for two copies.
           type: boolean
         keepSecrets:
           description: Keeps an installed addon's secret inputs if true, and restores
-            the backup's if false. It is required if they differ, which the plan shows
-            as the secretsChoice Undecided.
+            the backup's if false. With from, it decides about the generated values
+            instead. It is required if they differ, which the plan shows as the secretsChoice
+            Undecided.
           type: boolean
         origin:
           description: Selects the newest backup of this installation, or of the addon

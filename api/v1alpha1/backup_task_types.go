@@ -1,6 +1,10 @@
 package v1alpha1
 
-import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+import (
+	"cmp"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
 
 const (
 	// KindZaentrumBackupTask is the kind of a backup task.
@@ -75,6 +79,9 @@ const (
 // +kubebuilder:validation:XValidation:rule="self.action in ['List', 'Check', 'Sync'] || has(self.addon)",message="addon is required unless the action is List, Check or Sync"
 // +kubebuilder:validation:XValidation:rule="self.action == oldSelf.action && has(self.addon) == has(oldSelf.addon) && (!has(self.addon) || self.addon == oldSelf.addon)",message="action and addon cannot be changed"
 // +kubebuilder:validation:XValidation:rule="(has(self.dataOnly) && self.dataOnly) == (has(oldSelf.dataOnly) && oldSelf.dataOnly)",message="dataOnly cannot be changed"
+// +kubebuilder:validation:XValidation:rule="has(self.from) == has(oldSelf.from) && (!has(self.from) || self.from == oldSelf.from)",message="from cannot be changed"
+// +kubebuilder:validation:XValidation:rule="!has(self.from) || (self.action == 'Restore' && has(self.dataOnly) && self.dataOnly && has(self.addon) && self.from != self.addon)",message="from requires the action Restore, dataOnly and another addon"
+// +kubebuilder:validation:XValidation:rule="!has(self.from) || !(has(self.revision) || (has(self.beforeUpgrade) && self.beforeUpgrade) || has(self.shared))",message="from cannot be combined with revision, beforeUpgrade or shared"
 type BackupTaskSpec struct {
 	Action BackupAction `json:"action"`
 
@@ -124,8 +131,14 @@ type BackupTaskSpec struct {
 	// +optional
 	DataOnly bool `json:"dataOnly,omitempty"`
 
-	// KeepSecrets decides between an installed addon's secret inputs (true) and the backup's (false). If they differ, a restore
-	// without it fails.
+	// From names another addon of the same chart, whose backup is copied into this one. It requires DataOnly.
+	// +optional
+	// +kubebuilder:validation:MaxLength=40
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
+	From string `json:"from,omitempty"`
+
+	// KeepSecrets decides between an installed addon's secret inputs (true) and the backup's (false). With From, it decides
+	// between their generated values instead. If they differ, a restore without it fails.
 	// +optional
 	KeepSecrets *bool `json:"keepSecrets,omitempty"`
 
@@ -161,6 +174,9 @@ type BackupTaskSpec struct {
 	// +optional
 	Confirmed bool `json:"confirmed,omitempty"`
 }
+
+// SourceAddon returns the addon whose backups the task reads.
+func (s BackupTaskSpec) SourceAddon() string { return cmp.Or(s.From, s.Addon) }
 
 // SharedData is data that several addons use.
 type SharedData struct {

@@ -48,8 +48,11 @@ type RestoreRequest struct {
 	AllowUnsaved bool `json:"allowUnsaved,omitempty"`
 	// Restores only the files, databases and generated values of an installed addon, and runs its Jobs again.
 	DataOnly bool `json:"dataOnly,omitempty"`
-	// Keeps an installed addon's secret inputs if true, and restores the backup's if false. It is required if they differ, which
-	// the plan shows as the secretsChoice Undecided.
+	// Copies the data from a backup of this other addon, which has the same chart and is not changed. It implies dataOnly, and
+	// cannot be combined with beforeUpgrade, revision or shared. An API token must cover both addons.
+	From string `json:"from,omitempty"`
+	// Keeps an installed addon's secret inputs if true, and restores the backup's if false. With from, it decides about the
+	// generated values instead. It is required if they differ, which the plan shows as the secretsChoice Undecided.
 	KeepSecrets *bool `json:"keepSecrets,omitempty"`
 	// Databases that the restore of another addon fills, such as postgres/main.
 	Shared []string `json:"shared,omitempty"`

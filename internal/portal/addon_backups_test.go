@@ -8,11 +8,13 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	rbacv1 "k8s.io/api/rbac/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
+	"zaentrum.io/zae/internal/portal"
 )
 
 func taskPath(name string) string { return apitype.PathBackupTasks + "/" + name }
@@ -63,6 +65,10 @@ func TestAddonBackups_CreatesTasks(t *testing.T) {
 		{"restore", `{"addon":"gone","backup":"4f2a91c0"}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionRestore, Addon: "gone", Backup: "4f2a91c0"}},
 		{"restore", `{"addon":"gone","beforeUpgrade":true}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionRestore, Addon: "gone", BeforeUpgrade: true}},
 		{"restore", `{"addon":"example","dataOnly":true}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionRestore, Addon: "example", DataOnly: true}},
+		{
+			"restore", `{"addon":"example","from":"shop"}`,
+			v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionRestore, Addon: "example", DataOnly: true, From: "shop"},
+		},
 		{"restore", `{"addon":"gone","revision":3}`, v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionRestore, Addon: "gone", Revision: 3}},
 	} {
 		if got := b.startTask(tc.action, tc.body).Spec; got != tc.want {
@@ -78,6 +84,9 @@ func TestAddonBackups_CreatesTasks(t *testing.T) {
 		{"list", `{"addon":"Not A Name"}`, "invalid"},
 		{"restore", `{"addon":"example","backup":"latest"}`, "invalid"},
 		{"restore", `{"addon":"example","dataOnly":true,"keepSecrets":false}`, "invalid"},
+		{"restore", `{"addon":"example","from":"example"}`, "invalid"},
+		{"restore", `{"addon":"example","from":"Not A Name"}`, "invalid"},
+		{"restore", `{"addon":"example","from":"shop","revision":2}`, "invalid"},
 		{"restore", `{"addon":"example","revision":-1}`, "invalid"},
 		{"restore", `{"addon":"example","revision":2,"beforeUpgrade":true}`, "invalid"},
 		{"restore", `{"addon":"example","confirmed":true}`, "malformed"},
@@ -125,6 +134,48 @@ func TestAddonBackups_OnlyAuditedRequestsChangeAnAddon(t *testing.T) {
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("audit log (-want +got):\n%s", diff)
+	}
+}
+
+func TestAddonBackups_CopyNeedsATokenForBothAddons(t *testing.T) {
+	t.Parallel()
+	b := newFixture(t, func(o *portal.Options) { o.WritesPerSecond = 1000 })
+	task := b.startTask("restore", `{"addon":"shop-pr-1","from":"shop","keepSecrets":false}`)
+	task.Status.Phase = v1alpha1.BackupPlanned
+	task.Status.Plan = &v1alpha1.RestorePlan{
+		Backup:   v1alpha1.Backup{ID: "4f2a91c0", Addon: "shop", Time: metav1.Now()},
+		DataOnly: true, From: "shop", Secrets: []string{"key"}, SecretsChoice: v1alpha1.SecretsRestored,
+	}
+	b.must(b.cluster.Status().Update(t.Context(), task))
+
+	for i, tc := range []struct {
+		addons string
+		want   int
+	}{{`"shop"`, 403}, {`"shop-pr-1"`, 403}, {`"shop-pr-*"`, 403}, {`"shop", "shop-pr-*"`, 202}} {
+		token := b.newAPIToken(fmt.Sprintf(`{"name": "ci-%d", "role": "admin", "addons": [%s]}`, i, tc.addons)).Token
+		if r := b.do("POST", taskPath(task.Name)+"/confirm", nil, bearer(token)); r.status != tc.want {
+			t.Errorf("a token for %s that confirms the copy got %s, want the status %d", tc.addons, r, tc.want)
+		}
+	}
+
+	var log apitype.Audit
+	b.expect("GET", apitype.PathAudit, nil, 200, &log)
+	want := "shop-pr-1: task " + task.Name + ", backup 4f2a91c0, copied from shop, only the data, restores the generated values key"
+	if got := log.Entries[0].Addon + ": " + log.Entries[0].Summary; got != want {
+		t.Errorf("the audit log has %q, want %q", got, want)
+	}
+}
+
+func TestAddonBackups_SourceOfACopyIsImmutable(t *testing.T) {
+	t.Parallel()
+	b := newFixture(t)
+	task := b.startTask("restore", `{"addon":"example","from":"shop"}`)
+	for _, from := range []string{"other", ""} {
+		edited := task.DeepCopy()
+		edited.Spec.From = from
+		if err := b.cluster.Update(t.Context(), edited); !apierrors.IsInvalid(err) {
+			t.Errorf("changing from to %q: got %v, want a validation error", from, err)
+		}
 	}
 }
 

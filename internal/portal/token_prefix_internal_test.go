@@ -14,6 +14,9 @@ var prefixCases = []scopeCase{
 	{"list production's backups", "listAddonBackups", "", `{"addon": "shop"}`, refused},
 	{"list kept data", "listKeptObjects", "", "", refused},
 	{"restore a branch", "planAddonRestore", "", `{"addon": "shop-pr-1"}`, refused},
+	{"copy between branches", "planAddonRestore", "", `{"addon": "shop-pr-1", "from": "shop-pr-2"}`, admitted},
+	{"copy from production", "planAddonRestore", "", `{"addon": "shop-pr-1", "from": "shop"}`, refused},
+	{"copy into production", "planAddonRestore", "", `{"addon": "shop", "from": "shop-pr-1"}`, refused},
 
 	{"adopt at creation", "createAddonChart", "", `{"name": "shop-pr-1", "adopt": "helm:shop"}`, refused},
 	{"adopt by a patch", "patchAddonChart", "shop-pr-1", `{"adopt": "helm:shop"}`, refused},

@@ -42,9 +42,12 @@ func (s *Server) admitAPIToken(ctx context.Context, rt route, r *http.Request, f
 	case hasOnlyPrefixes(from) && rt.id == "getService":
 		return s.prefixScope(from).checkServiceRead(ctx, r.PathValue("kind"), r.PathValue("name"))
 	}
-	addon, err := s.targetInPath(ctx, rt, r.PathValue("name"))
+	addon, source, err := s.addonsInPath(ctx, rt, r.PathValue("name"))
 	if err != nil {
 		return err
+	}
+	if source != "" {
+		return checkCopyScope(from.APIToken, addon, source)
 	}
 	return rt.checkScope(from.APIToken, addon)
 }
@@ -53,19 +56,19 @@ func createsOwnService(rt route, from auth.Caller) bool {
 	return rt.id == "createService" && from.APIToken.HasPrefixes()
 }
 
-// targetInPath returns the addon that a request's path refers to, or "".
-func (s *Server) targetInPath(ctx context.Context, rt route, name string) (string, error) {
+// addonsInPath returns the addon that a request's path refers to, or "". For a task that copies data, it also returns the source.
+func (s *Server) addonsInPath(ctx context.Context, rt route, name string) (addon, source string, _ error) {
 	if strings.HasPrefix(rt.path, apitype.PathAddonCharts+"/{name}") {
-		return name, nil
+		return name, "", nil
 	}
 	if !strings.HasPrefix(rt.path, apitype.PathBackupTasks) || !httpx.ValidName(name) {
-		return "", nil
+		return "", "", nil
 	}
 	if err := s.cluster.RequireAvailable(ctx); err != nil {
-		return "", err
+		return "", "", err
 	}
 	tasks := backups.Handlers{Cluster: s.cluster}
-	return tasks.TargetOf(ctx, name)
+	return tasks.AddonsOf(ctx, name)
 }
 
 // checkBodyScope checks the operations in scopedByBody, and the limits of a prefix. body points to the decoded request.
@@ -75,6 +78,9 @@ func (s *Server) checkBodyScope(c *httpx.Call, rt route, from auth.Caller, body 
 	}
 	if request, isService := body.(*apitype.CreateServiceRequest); isService {
 		return s.prefixScope(from).checkNewService(request)
+	}
+	if request, isRestore := body.(*apitype.RestoreRequest); isRestore && request.From != "" {
+		return checkCopyScope(from.APIToken, request.Addon, request.From)
 	}
 
 	addon := c.Name
@@ -158,6 +164,19 @@ func (rt route) checkScope(token *store.Credential, addon string) error {
 	}
 	return fault.New(fault.Forbidden, "%s, so %q is refused", limit, audit.SpellOut(rt.id)).
 		WithHint("ask an admin to do it")
+}
+
+// checkCopyScope refuses a limited token, unless it covers both addons of a copy. A prefix is enough, because a copy creates
+// and binds no service, and overwrites only what its target already uses.
+func checkCopyScope(token *store.Credential, target, source string) error {
+	covers := func(addon string) bool {
+		return httpx.ValidName(addon) && (token.Names(addon) || token.CoversByPrefix(addon))
+	}
+	if covers(target) && covers(source) {
+		return nil
+	}
+	return fault.New(fault.Forbidden, "the API token %s may manage only %s, and a copy needs both of its addons", token.Name, fault.JoinFirst(token.Addons)).
+		WithHint("ask an admin to do it, or to create a token with an --addon for each")
 }
 
 // checkPrefixMayCall refuses a restore, which can create, bind and overwrite whichever services its backup names.

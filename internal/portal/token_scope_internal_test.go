@@ -57,6 +57,9 @@ var scopeCases = []scopeCase{
 	{"verify another backup", "verifyAddonBackup", "", `{"addon": "other"}`, refused},
 	{"restore its addon", "planAddonRestore", "", `{"addon": "own"}`, admitted},
 	{"restore another addon", "planAddonRestore", "", `{"addon": "other"}`, refused},
+	{"copy between its addons", "planAddonRestore", "", `{"addon": "own", "from": "second"}`, admitted},
+	{"copy from another addon", "planAddonRestore", "", `{"addon": "own", "from": "other"}`, refused},
+	{"copy into another addon", "planAddonRestore", "", `{"addon": "other", "from": "own"}`, refused},
 	{"delete its backup", "deleteAddonBackup", "", `{"addon": "own"}`, refused},
 
 	{"silence its problem", "silenceProblem", "", `{"id": "no-backup/own"}`, admitted},

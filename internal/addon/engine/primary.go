@@ -29,17 +29,13 @@ func PrimaryOf(addon string, chart v1alpha1.PlanChart, objects manifest.Set) str
 
 // primaryNamesOfCopy replaces the chart's name in the annotation with the addon's, and returns one name for each
 // occurrence. It returns nil if the addon has the chart's name.
-func primaryNamesOfCopy(addon string, chart v1alpha1.PlanChart) (names []string) {
+func primaryNamesOfCopy(addon string, chart v1alpha1.PlanChart) []string {
 	original := strings.ToLower(chart.Name)
 	annotated := chart.Annotations[v1alpha1.ChartAnnotationPrimary]
 	if original == addon || original == "" || len(annotated) > validation.DNS1123SubdomainMaxLength {
 		return nil
 	}
-	parts := strings.Split(annotated, original)
-	for i := 1; i < len(parts); i++ {
-		names = append(names, strings.Join(parts[:i], original)+addon+strings.Join(parts[i:], original))
-	}
-	return names
+	return manifest.NamesInCopy(annotated, original, addon)
 }
 
 func hasService(objects manifest.Set, name string) bool {

@@ -66,6 +66,9 @@ func CancelHint(action v1alpha1.BackupAction, task string) string {
 // RestoreLike returns the command that restores a backup in the same way as a task.
 func RestoreLike(task v1alpha1.BackupTaskSpec, backup string) string {
 	command := RestoreCommand(task.Addon, backup)
+	if task.From != "" {
+		return command + " --from " + task.From
+	}
 	if task.DataOnly {
 		return command + " --data-only"
 	}

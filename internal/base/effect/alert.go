@@ -7,6 +7,7 @@ const (
 	AlertDowngrade     = "Downgrade"
 	AlertSecret        = "Earlier secret"
 	AlertMissingSecret = "Missing secret"
+	AlertSharedSecret  = "Shared secret"
 	AlertOtherImage    = "Other image"
 	AlertNeverReady    = "Never ready"
 	AlertEmptyVolume   = "Empty volume"

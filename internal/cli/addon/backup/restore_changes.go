@@ -23,7 +23,11 @@ func addSpecRows(t *ui.Table, plan *v1alpha1.RestorePlan) {
 	}
 	switch {
 	case plan.DataOnly:
-		t.Row("restores", "the generated values, and runs the Jobs again")
+		if plan.From != "" {
+			t.Row("copies", "the files and rows of "+plan.From+", and runs the Jobs again")
+		} else {
+			t.Row("restores", "the generated values, and runs the Jobs again")
+		}
 		t.Row("keeps", "version "+plan.DeployedVersion+" with its values and secret inputs; the data is of version "+version)
 	case plan.DeployedVersion == "":
 		t.Row("installs", "version "+version+" with its "+inputs)
@@ -44,10 +48,13 @@ func addSpecRows(t *ui.Table, plan *v1alpha1.RestorePlan) {
 		t.Row(ui.Style(ui.Changed, "values"), strings.Join(plan.Values, ", "))
 	}
 
-	switch secrets := strings.Join(plan.Secrets, ", "); plan.SecretsChoice {
-	case v1alpha1.SecretsKept:
-		t.Row(ui.Style(ui.Changed, "keeps"), "the current secrets: "+secrets)
-	case v1alpha1.SecretsRestored, v1alpha1.SecretsUndecided:
+	secrets := strings.Join(plan.Secrets, ", ")
+	switch {
+	case plan.SecretsChoice == v1alpha1.SecretsKept:
+		t.Row(ui.Style(ui.Changed, "keeps"), "the current "+secretsQuestionOf(plan).subject+": "+secrets)
+	case plan.SecretsChoice == v1alpha1.SecretsRestored && plan.From != "":
+		t.Row(ui.Style(ui.Bad, "copies"), "the generated values: "+secrets)
+	case plan.SecretsChoice != "":
 		t.Row(ui.Style(ui.Bad, "secrets"), secrets)
 	}
 }
@@ -70,19 +77,35 @@ func (r *restorer) suggestDataOnly(plan *v1alpha1.RestorePlan) {
 	}
 }
 
-const (
-	secretsHint = "to keep the current secrets, pass --keep-secrets; to use the backup's, pass --keep-secrets=false"
-	secretsRisk = "The backup's secrets may have leaked, but its data may need them."
-)
+// secretsQuestion is the wording of the choice between the current secrets and the backup's.
+type secretsQuestion struct{ subject, label, risk, hint string }
+
+func secretsQuestionOf(plan *v1alpha1.RestorePlan) secretsQuestion {
+	if plan.From != "" {
+		return secretsQuestion{
+			subject: "generated values",
+			label:   "Generated values to use:",
+			risk:    "With the backup's generated values, the copy could forge the sessions of " + plan.From + ". Without them, it cannot read encrypted data.",
+			hint:    "to keep the current generated values, pass --keep-secrets; to copy those of " + plan.From + ", pass --keep-secrets=false",
+		}
+	}
+	return secretsQuestion{
+		subject: "secrets",
+		label:   "Secrets to use:",
+		risk:    "The backup's secrets may have leaked, but its data may need them.",
+		hint:    "to keep the current secrets, pass --keep-secrets; to use the backup's, pass --keep-secrets=false",
+	}
+}
 
 // chooseSecrets asks whether to keep the current secrets. Neither answer is safe, so --yes does not choose one.
 func (r *restorer) chooseSecrets(ctx context.Context, plan *v1alpha1.RestorePlan) (keep bool, _ error) {
+	question := secretsQuestionOf(plan)
 	if r.o.Yes {
-		return false, fault.New(fault.Refused, "nothing was restored, because these secrets differ from the backup's: %s", fault.JoinFirst(plan.Secrets)).
-			WithHint(secretsHint)
+		return false, fault.New(fault.Refused, "nothing was restored, because these %s differ from the backup's: %s", question.subject, fault.JoinFirst(plan.Secrets)).
+			WithHint("%s", question.hint)
 	}
-	r.a.Err.Wrapped("", secretsRisk)
-	choice, err := r.a.Prompter().Choose(ctx, prompt.Question{Label: "Secrets to use:"}, []string{"current", "backup"})
+	r.a.Err.Wrapped("", question.risk)
+	choice, err := r.a.Prompter().Choose(ctx, prompt.Question{Label: question.label}, []string{"current", "backup"})
 	if err != nil {
 		r.a.Err.Printf("nothing was restored\n")
 		return false, err

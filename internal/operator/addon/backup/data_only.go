@@ -1,10 +1,12 @@
 package backup
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
@@ -22,6 +24,8 @@ type dataSource struct {
 	// Unmatched lists the backup's data that the addon has no place for.
 	Unmatched []string `json:"unmatched,omitempty"`
 	Release   Release  `json:"release"`
+	// Copy is set if the backup is that of another addon.
+	Copy *copySource `json:"copy,omitempty"`
 }
 
 // dataMatcher fits the data of a backup to the installed addon.
@@ -31,6 +35,8 @@ type dataMatcher struct {
 	volumes volumeJobs
 	charts  chartStore
 	values  valuesComparer
+	guard   sourceGuard
+	copier  generatedCopier
 }
 
 // checkInstalled fails a restore of only the data if there is no addon to restore it into.
@@ -41,13 +47,13 @@ func (t *taskState) checkInstalled() error {
 	return nil
 }
 
-// match returns the target record for a backup's record.
-func (r dataMatcher) match(ctx context.Context, saved *record) (*record, error) {
+// match returns the target record for a backup's record. source is nil unless the task is a copy.
+func (r dataMatcher) match(ctx context.Context, saved *record, source *copySource) (*record, error) {
 	target := &record{
 		Format:   recordFormat,
 		Backup:   saved.Backup,
 		Contents: map[string]content{},
-		Source:   &dataSource{Parts: map[string]string{}},
+		Source:   &dataSource{Parts: map[string]string{}, Copy: source},
 	}
 	target.Addon.Name = r.addon.Name
 	target.Addon.Spec = r.addon.Spec
@@ -69,10 +75,17 @@ func (r dataMatcher) match(ctx context.Context, saved *record) (*record, error) 
 	target.Backup.Data = renameParts(saved.Backup.Data, renamed)
 	target.Untouched = renameParts(saved.Untouched, renamed)
 
-	if err := r.matchRelease(ctx, saved, target); err != nil {
+	if err := r.matchSecrets(ctx, saved, target); err != nil {
 		return nil, err
 	}
-	return target, nil
+
+	var err error
+	if r.copies() {
+		target.Source.Release, err = r.sourceRelease(ctx, saved)
+	} else {
+		target.Source.Release, err = r.ownRelease(ctx, saved)
+	}
+	return target, err
 }
 
 // renameParts keeps nil apart from an empty list.
@@ -86,27 +99,52 @@ func renameParts(parts []string, renamed map[string]string) []string {
 	return parts
 }
 
-// matchRelease adds the backup's generated values, and the release that wrote its data.
-func (r dataMatcher) matchRelease(ctx context.Context, saved, target *record) error {
+// matchSecrets adds the backup's generated values, and warns of the secret inputs that its data may need.
+func (r dataMatcher) matchSecrets(ctx context.Context, saved, target *record) error {
 	target.Secrets = saved.generatedSecrets()
+	difference := "have changed since the backup"
+	if r.copies() {
+		target.Secrets = []corev1.Secret{generatedSecret(r.addon.Name, saved.generatedData())}
+		difference = "differ from those of " + r.task.Spec.From + " and are not copied"
+	}
+
 	c, err := r.values.compare(ctx, saved)
 	if err != nil {
 		return err
 	}
 	if len(c.changed) > 0 {
-		r.warn("these secrets have changed since the backup, so data that was encrypted with them may be unreadable: %s",
-			display.JoinFirst(distinct(c.changed), 5))
+		r.warn("these secrets %s, so data that was encrypted with them may be unreadable: %s", difference, display.JoinFirst(distinct(c.changed), 5))
 	}
+	return nil
+}
 
-	// The restore does not need that chart, so the plan only reports a release that is unknown.
-	err = r.charts.ensure(ctx, saved)
+// ownRelease returns the release that wrote the data of the addon's own backup. The restore does not need that chart, so the
+// plan only reports a release that is unknown.
+func (r dataMatcher) ownRelease(ctx context.Context, saved *record) (Release, error) {
+	err := r.charts.ensure(ctx, saved)
 	if _, waits := errors.AsType[waiting](err); waits {
-		return err
+		return Release{}, err
 	}
-	if decision, err := r.charts.render(ctx, saved, r.addon); err == nil {
-		target.Source.Release = decision.Release
+	decision, _ := r.charts.render(ctx, saved, r.addon)
+	return decision.Release, ctx.Err()
+}
+
+// sourceRelease is ownRelease for a copy. It stores no chart for the source, so if that chart can no longer be fetched, the
+// backup supplies its name and the application's version.
+func (r dataMatcher) sourceRelease(ctx context.Context, saved *record) (Release, error) {
+	source, err := r.objects.installedSource(ctx, r.task)
+	if err != nil {
+		return Release{}, err
 	}
-	return ctx.Err()
+	decision, _ := r.charts.render(ctx, saved, source)
+	release := decision.Release
+	release.AppVersion = cmp.Or(release.AppVersion, saved.Backup.AppVersion)
+	if release.ChartName == "" {
+		if release.ChartName, err = r.charts.savedName(ctx); err != nil {
+			return Release{}, err
+		}
+	}
+	return release, ctx.Err()
 }
 
 func (r dataMatcher) matchVolumes(ctx context.Context, saved, target *record) error {
@@ -116,7 +154,8 @@ func (r dataMatcher) matchVolumes(ctx context.Context, saved, target *record) er
 			r.warn("the kept %s is left out", savedPart)
 			continue
 		}
-		if r.isObsolete(v.Name) {
+		v.Name = r.matchClaim(v.Name, target)
+		if v.Name == "" {
 			if !v.Empty {
 				target.Source.Unmatched = append(target.Source.Unmatched, savedPart)
 			}
@@ -136,6 +175,17 @@ func (r dataMatcher) matchVolumes(ctx context.Context, saved, target *record) er
 		target.Source.Parts[v.part()] = savedPart
 	}
 	return nil
+}
+
+// matchClaim returns the addon's PVC for one of the backup, or "".
+func (r dataMatcher) matchClaim(savedName string, target *record) string {
+	for _, name := range r.localNames(savedName) {
+		_, taken := target.Source.Parts[claimPrefix+name]
+		if !taken && !r.isObsolete(name) {
+			return name
+		}
+	}
+	return ""
 }
 
 func (r dataMatcher) matchDatabases(ctx context.Context, saved, target *record) error {
@@ -188,6 +238,11 @@ func (r dataMatcher) plan(ctx context.Context, target *record, p *v1alpha1.Resto
 		p.Needs = append(p.Needs, "a PVC or a bound database of "+r.addon.Name+" for each of "+display.JoinFirst(unmatched, 10))
 	}
 	r.charts.planOtherClaims(target, SpecPlan{}, p)
+	if r.copies() {
+		if err := r.planCopy(ctx, target, p); err != nil {
+			return err
+		}
+	}
 
 	// The addon starts again only once its spec is applied.
 	if r.addon.Spec.Suspend || r.addon.Status.ObservedGeneration != r.addon.Generation {
@@ -207,4 +262,18 @@ func (r dataMatcher) plan(ctx context.Context, target *record, p *v1alpha1.Resto
 
 	planRelease(p, target.Backup.Version, target.Source.Release, decision.Release)
 	return nil
+}
+
+// planCopy adds what only the data of another addon needs.
+func (r dataMatcher) planCopy(ctx context.Context, target *record, p *v1alpha1.RestorePlan) error {
+	p.From = r.task.Spec.From
+	needs, err := r.guard.needs(ctx, target.Source.Copy)
+	if err != nil {
+		return err
+	}
+	p.Needs = append(p.Needs, needs...)
+	if target.Source.Release.ChartName == "" {
+		p.Needs = append(p.Needs, "another backup of "+p.From+", because the chart of this one is not available to compare its name")
+	}
+	return r.copier.plan(ctx, target, p)
 }

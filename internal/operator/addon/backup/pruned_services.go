@@ -105,7 +105,7 @@ func (r readSteps) refuseDefaultWithoutRows(ctx context.Context, b stored, all [
 		if err != nil {
 			return err
 		}
-		if !survived {
+		if !survived || r.copies() { // a copy has none of the rows that have survived
 			return failf(v1alpha1.BackupUnavailable, "the newest backup of %s leaves out the database %s; "+
 				"to restore the last one that has it: %s; to restore only the newer files, once the service exists: %s",
 				b.Addon, ref, operation.RestoreLike(r.task.Spec, withRows.ID), operation.RestoreLike(r.task.Spec, b.ID))

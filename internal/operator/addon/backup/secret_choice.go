@@ -193,8 +193,12 @@ func checkSecretsChosen(p *v1alpha1.RestorePlan) error {
 	if p.SecretsChoice != v1alpha1.SecretsUndecided {
 		return nil
 	}
-	return failf(v1alpha1.BackupSecretsDiffer, "these secrets differ from the backup's: %s; to keep the current ones, restore with --keep-secrets, "+
-		"or else with --keep-secrets=false; in a task, set spec.keepSecrets", display.JoinFirst(p.Secrets, 5))
+	subject := "secrets"
+	if p.From != "" {
+		subject = "generated values"
+	}
+	return failf(v1alpha1.BackupSecretsDiffer, "these %s differ from the backup's: %s; to keep the current ones, restore with --keep-secrets, "+
+		"or else with --keep-secrets=false; in a task, set spec.keepSecrets", subject, display.JoinFirst(p.Secrets, 5))
 }
 
 // addAlerts adds an alert for each subject.

@@ -80,8 +80,11 @@ func (h *Handlers) PlanRestore(c *httpx.Call, in apitype.RestoreRequest) (none a
 		return none, httpx.Invalid("revision must be at least 1")
 	case byID && byRevision, in.BeforeUpgrade && (byID || byRevision):
 		return none, httpx.Invalid("backup, beforeUpgrade and revision are mutually exclusive")
-	case in.DataOnly && in.KeepSecrets != nil && !*in.KeepSecrets:
+	case in.DataOnly && in.From == "" && in.KeepSecrets != nil && !*in.KeepSecrets:
 		return none, httpx.Invalid("dataOnly keeps the secret inputs, so keepSecrets cannot be false")
+	}
+	if err := checkSource(in); err != nil {
+		return none, err
 	}
 	var shared *v1alpha1.SharedData
 	if len(in.Shared) > 0 {
@@ -96,10 +99,24 @@ func (h *Handlers) PlanRestore(c *httpx.Call, in apitype.RestoreRequest) (none a
 		Origin:        in.Origin,
 		InPlace:       in.InPlace,
 		AllowUnsaved:  in.AllowUnsaved,
-		DataOnly:      in.DataOnly,
+		DataOnly:      in.DataOnly || in.From != "",
+		From:          in.From,
 		KeepSecrets:   in.KeepSecrets,
 		Shared:        shared,
 	})
+}
+
+// checkSource validates the addon whose data a restore copies, if any.
+func checkSource(in apitype.RestoreRequest) error {
+	switch {
+	case in.From == "":
+		return nil
+	case in.From == in.Addon:
+		return httpx.Invalid("from must name another addon").WithHint("to restore the addon's own data, set dataOnly")
+	case in.BeforeUpgrade, in.Revision != 0, len(in.Shared) > 0:
+		return httpx.Invalid("from cannot be combined with beforeUpgrade, revision or shared")
+	}
+	return chart.CheckName(in.From)
 }
 
 func (h *Handlers) create(c *httpx.Call, spec v1alpha1.BackupTaskSpec) (none apitype.BackupTask, _ error) {

@@ -10,6 +10,11 @@ import (
 // describePlan summarizes a restore for the audit log. It names values and secrets, and never quotes them.
 func describePlan(plan *v1alpha1.RestorePlan) string {
 	parts := []string{"backup " + plan.Backup.ID}
+	secrets := "the secrets"
+	if plan.From != "" {
+		parts = append(parts, "copied from "+plan.From)
+		secrets = "the generated values"
+	}
 	if plan.DataOnly {
 		parts = append(parts, "only the data")
 	}
@@ -22,10 +27,10 @@ func describePlan(plan *v1alpha1.RestorePlan) string {
 	add("deletes", plan.Deletes)
 
 	if plan.SecretsChoice == v1alpha1.SecretsKept {
-		add("keeps the secrets", plan.Secrets)
+		add("keeps "+secrets, plan.Secrets)
 	}
 	if plan.SecretsChoice == v1alpha1.SecretsRestored {
-		add("restores the secrets", plan.Secrets)
+		add("restores "+secrets, plan.Secrets)
 	}
 
 	var images []string

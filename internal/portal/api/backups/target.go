@@ -2,11 +2,12 @@ package backups
 
 import "context"
 
-// TargetOf returns the addon of a task, or "" if the task covers the whole repository.
-func (h *Handlers) TargetOf(ctx context.Context, taskName string) (string, error) {
+// AddonsOf returns the addon of a task, which is "" if the task covers the whole repository, and the addon that it copies from,
+// if any.
+func (h *Handlers) AddonsOf(ctx context.Context, taskName string) (target, source string, _ error) {
 	task, err := h.get(ctx, taskName)
 	if err != nil {
-		return "", err
+		return "", "", err
 	}
-	return task.Spec.Addon, nil
+	return task.Spec.Addon, task.Spec.From, nil
 }
