@@ -123,6 +123,40 @@ it('plans a restore of only the data for an installed addon', async () => {
   ])
 })
 
+it('copies the data of another addon, after a choice of generated values', async () => {
+  const plan = {
+    backup: { ...backup, addon: 'shop' },
+    deployedVersion: '1.0.0',
+    dataOnly: true,
+    from: 'shop',
+    secrets: ['sessionKey'],
+    secretsChoice: 'Undecided',
+  }
+  serveTask('restore', { action: 'Restore' }, { phase: 'Planned', plan })
+  const backups = { repository: {}, last: backup }
+  server.put('example', { backups })
+  server.always('GET /addons', () =>
+    json({ addons: [{ name: 'example', backups }, { name: 'shop', backups }, { name: 'wiki' }] }),
+  )
+  visit(server, { page: 'addon', name: 'example' })
+  await click('Copy from another addon')
+  const select = await screen.findByLabelText<HTMLSelectElement>('Copy from')
+  expect([...select.options].map((option) => option.value)).toEqual(['', 'shop'])
+  fireEvent.change(select, { target: { value: 'shop' } })
+  await click('Show the plan')
+
+  await screen.findByText(/^From shop's backup 4f2a91c0/)
+  expect(screen.queryByLabelText('Restore only the data')).toBeNull()
+  expect(screen.getByRole('button', { name: 'Restore example' }).getAttribute('aria-disabled')).toBe('true')
+  await click('Copy those of shop')
+  await waitFor(() =>
+    expect(server.writes()).toContainEqual([
+      'POST /addon-backups/restore',
+      { addon: 'example', from: 'shop', backup: backup.id, keepSecrets: false },
+    ]),
+  )
+})
+
 it('marks a bad backup, and shows what a recovery brings back', async () => {
   server = new FakeServer()
   serveTask(

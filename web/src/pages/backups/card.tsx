@@ -7,6 +7,7 @@ import { useServices } from '../../services'
 import { Ago, Button, Card, Dialog, Facts, Notice, useNow } from '../../ui'
 import { sanitize } from '../../ui/text'
 import { ErrorNotice } from '../common'
+import { CopyDataButton } from './copy'
 import { FollowedTask } from './progress'
 
 /** Shows the age of the last complete backup. */
@@ -62,6 +63,7 @@ export function BackupsCard({ doc, backups }: { doc: AddonChart; backups: AddonB
       <Link className="button" to={{ page: 'backups', name }}>
         List and restore
       </Link>
+      <CopyDataButton name={name} />
       {doc.backupWait ? <Button onClick={() => setSkipping(true)}>Skip backup</Button> : null}
     </>
   )

@@ -31,7 +31,8 @@ export function RestoreButton({ request, ...button }: { request: RestoreRequest 
   )
 }
 
-function RestoreDialog({
+/** Plans, confirms and follows a restore. Give it a new key for each request. */
+export function RestoreDialog({
   request,
   onChange,
   onClose,
@@ -88,7 +89,7 @@ function RestoreDialog({
         <TaskProgress state={state} />
       )}
       {error ? <ErrorNotice error={error} /> : null}
-      {changeable && (plan?.deployedVersion || request.dataOnly) ? (
+      {changeable && !request.from && (plan?.deployedVersion || request.dataOnly) ? (
         <DataOnly request={request} onChange={onChange} />
       ) : null}
       {plan?.secrets && changeable ? (
@@ -103,7 +104,7 @@ function RestoreDialog({
           help={
             task.status.plan?.noSafetyBackup
               ? 'The addon is temporary, so its current data is deleted without a backup.'
-              : `Changes to this data since the backup are lost. The current state is backed up first${request.allowUnsaved ? ', if possible' : ''}.`
+              : `${request.from ? `${request.from} is not changed` : 'Changes to this data since the backup are lost'}. The current state is backed up first${request.allowUnsaved ? ', if possible' : ''}.`
           }
           value={typed}
           onChange={(e) => setTyped(e.target.value)}
@@ -198,6 +199,20 @@ function SecretsChoice({
       {label}
     </Button>
   )
+  if (request.from) {
+    return (
+      <Notice kind="warn" title="Choose which generated values to use">
+        <p>
+          These differ from the backup's: <span className="mono">{sanitize(secrets.join(', '))}</span>. With the
+          backup's, the copy could forge the sessions of {request.from}. Without them, it cannot read encrypted data.
+        </p>
+        <div className="row">
+          {choice(true, 'Keep the current values')}
+          {choice(false, `Copy those of ${request.from}`)}
+        </div>
+      </Notice>
+    )
+  }
   return (
     <Notice kind="warn" title="Choose which secrets to use">
       <p>
@@ -257,7 +272,8 @@ function Plan({ plan }: { plan: RestorePlan }) {
   return (
     <>
       <p>
-        From backup {backup.id} of {new Date(backup.time).toLocaleString()}, on {window.location.host}:
+        From {plan.from ? `${sanitize(plan.from)}'s backup` : 'backup'} {backup.id} of{' '}
+        {new Date(backup.time).toLocaleString()}, on {window.location.host}:
       </p>
       <ul className="list-plain">
         {rows('Replaces', plan.replaces, 'bad-text')}
