@@ -46,6 +46,14 @@ func (r restoreSteps) healthy() bool {
 	return min(r.elapsed(), r.now().Sub(ready.LastTransitionTime.Time)) >= settleTime
 }
 
+// jobHasFailed reports whether a Job has used up its retries on the restored data, so that waiting cannot help.
+func (r restoreSteps) jobHasFailed() bool {
+	degraded := observed(r.addon) && r.addon.Status.Phase == v1alpha1.PhaseDegraded
+	return degraded && slices.ContainsFunc(r.addon.Status.Jobs, func(run v1alpha1.JobRun) bool {
+		return run.State == v1alpha1.JobFailed && run.StartTime != nil && !run.StartTime.Before(&r.task.Status.Since)
+	})
+}
+
 // start lets the operator apply the restored spec. If the restore has replaced data, it waits until the addon is healthy.
 func (r restoreSteps) start(ctx context.Context) error {
 	if err := r.stopper.release(ctx); err != nil {
@@ -92,6 +100,9 @@ func (r restoreSteps) awaitStart(ctx context.Context, needsHealth bool) error {
 	timeout := startingTimeout
 	if failed || a.Status.Phase == v1alpha1.PhaseDegraded || crashLoops(a) {
 		timeout = failingTimeout
+	}
+	if r.jobHasFailed() {
+		timeout = 0
 	}
 
 	switch {
