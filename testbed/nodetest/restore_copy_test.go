@@ -105,7 +105,7 @@ func TestRestore_FromAnotherAddon(t *testing.T) {
 	productionPod := h.servingPod(production)
 	password, err := base64.StdEncoding.DecodeString(h.get("secret/shop-postgres-connection", ".data.password"))
 	h.must(err)
-	productionSecrets := []string{"token-of-shop.", string(password), "postgres.shop"}
+	productionSecrets := []string{"token-of-shop.", string(password), "bind.postgres.shop\n", "@shop-rw."}
 	checkData := func(addon, file, rows string) {
 		h.Helper()
 		h.must(wait.Equal(h.inFiles(addon, "cat /data/file"), file))
