@@ -59,7 +59,10 @@ func (b *branches) admin() *carried { return b.as(b.token("admin", "zae")) }
 
 // objectsOf returns the objects whose name has the addon's as a whole word.
 func (b *branches) objectsOf(addon string) (found []string) {
-	const kinds = "zaddon,deploy,job,service,pvc,secret,configmap,networkpolicy,postgresclusters," + clusterResource
+	kinds := "zaddon,deploy,job,service,pvc,secret,configmap,networkpolicy,postgresclusters"
+	if b.kubectl("get", "crd", clusterResource, "--ignore-not-found") != "" { // the first database of any test installs it
+		kinds += "," + clusterResource
+	}
 	for object := range strings.FieldsSeq(b.kubectl("get", kinds, "-o", "name")) {
 		if strings.Contains(object+".", addon+".") || strings.Contains(object, addon+"-") {
 			found = append(found, object)
