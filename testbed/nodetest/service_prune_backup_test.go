@@ -41,7 +41,7 @@ func TestServicePrune_BackupAndRestore(t *testing.T) {
 	b.run(1, "addon restore ledger --yes --backup "+earlier, "postgres/ledger, which was pruned")
 	b.apply(manifest)
 	b.run(0, "service status postgres/ledger --wait")
-	t.Log(b.run(0, "addon restore ledger --yes --backup "+earlier))
+	t.Log(b.run(0, "addon restore ledger --yes --backup "+whilePruned.ID))
 	wantRows("after the restore of the files")
 	if got := b.entries(); got != 5 {
 		t.Errorf("the ledger has %d entries, want 5", got)
