@@ -378,6 +378,7 @@ bench-proxy-pods: need-linux bin/zae ## compare them in front of a pod on the re
 	cd testbed && go run ./cmd/proxyload -zae "$(CURDIR)/bin/zae" -pods
 
 .PHONY: bench-rollout
-bench-rollout: need-linux bin/zae $(HELM4) ## compare one change with Helm on the real node, as root; ROUNDS=5, REQUESTS=20000
+bench-rollout: need-linux bin/zae $(HELM4) ## compare one change with Helm on the real node, as root; PARTS, ACTIONS, ROUNDS=5, REQUESTS=20000
 	@hack/need iproute2
-	cd testbed && go run ./cmd/rollout -zae "$(CURDIR)/bin/zae" -helm "$(HELM4)" $(if $(ROUNDS),-rounds $(ROUNDS)) $(if $(REQUESTS),-requests $(REQUESTS))
+	cd testbed && go run ./cmd/rollout -zae "$(CURDIR)/bin/zae" -helm "$(HELM4)" $(if $(ROUNDS),-rounds $(ROUNDS)) $(if $(REQUESTS),-requests $(REQUESTS)) \
+		$(if $(PARTS),-parts $(PARTS)) $(if $(ACTIONS),-actions $(ACTIONS))

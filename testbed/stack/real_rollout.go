@@ -9,7 +9,7 @@ import (
 	"zaentrum.io/zae/testbed/images"
 )
 
-// PushRolloutApp pushes the image of the application in cmd/rollout/app.
+// PushRolloutApp pushes the image of the application in cmd/rollout/app, with the tags 1 and 2.
 func (r *Real) PushRolloutApp(ctx context.Context) error {
 	binary, err := BuildTestbedCommand(ctx, "rollout/app", r.Home)
 	if err != nil {
@@ -19,8 +19,12 @@ func (r *Real) PushRolloutApp(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	_, err = r.PushImage(ctx, "rollout:1", image)
-	return err
+	for _, name := range []string{"rollout:1", "rollout:2"} {
+		if _, err := r.PushImage(ctx, name, image); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // PushRolloutChart pushes version 1.0.0 of that application's chart under a name, and returns the untagged reference.

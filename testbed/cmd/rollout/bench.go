@@ -19,7 +19,7 @@ const (
 	backupValues = "addonBackups.repository=s3:http://" + s3Address + "/backups,addonBackups.schedule=,addonBackups.checkSchedule="
 )
 
-// bench is a node with zae installed. Helm's releases share its namespace.
+// bench is a node for zae. Helm's releases share its namespace.
 type bench struct {
 	options
 	cluster  *stack.Real
@@ -27,32 +27,27 @@ type bench struct {
 	releases int
 }
 
-func start(ctx context.Context, o options) (_ *bench, err error) {
+// onNewNode runs some of the parts on a node that has the application's image.
+func onNewNode(ctx context.Context, o options, run func(*bench, context.Context) error) (err error) {
 	n, err := node.Start(ctx, node.Options{Progress: os.Stderr})
 	if err != nil {
-		return nil, err
+		return err
 	}
-	defer func() {
-		if err != nil {
-			err = errors.Join(err, n.Stop())
-		}
-	}()
+	defer func() { err = errors.Join(err, n.Stop()) }()
 
 	cluster, err := stack.OnNode(n, stack.Options{Zae: o.zae, Namespace: "zaentrum"})
 	if err != nil {
-		return nil, err
+		return err
 	}
 	if err := cluster.PushRolloutApp(ctx); err != nil {
-		return nil, err
+		return err
 	}
-	if err := cluster.Install(ctx, "--set", "apps.domain="+n.AppsDomain(), "--set", backupValues); err != nil {
-		return nil, err
-	}
-	timeline, err := watchTimeline(ctx, cluster)
-	if err != nil {
-		return nil, err
-	}
-	return &bench{options: o, cluster: cluster, timeline: timeline}, nil
+	return run(&bench{options: o, cluster: cluster}, ctx)
+}
+
+// install installs zae with further arguments.
+func (b *bench) install(ctx context.Context, args ...string) error {
+	return b.cluster.Install(ctx, append(args, "--set", "apps.domain="+b.cluster.Node.AppsDomain(), "--set", backupValues)...)
 }
 
 // startRepository serves the empty repository of the node's tests, whose key is cheap to derive.
@@ -87,13 +82,17 @@ func (b *bench) withRelease(ctx context.Context, r release, use func(release) er
 	return b.execute(ctx, r, actionRemove)
 }
 
+func (b *bench) runZae(ctx context.Context, args ...string) error {
+	result, err := b.cluster.Zae(ctx, stack.Call{Args: args})
+	if err == nil && result.Exit != 0 {
+		return errors.New(result.String())
+	}
+	return err
+}
+
 func (b *bench) execute(ctx context.Context, r release, action string) error {
 	if r.tool == toolZae {
-		result, err := b.cluster.Zae(ctx, stack.Call{Args: r.zaeArgs(action)})
-		if err == nil && result.Exit != 0 {
-			return errors.New(result.String())
-		}
-		return err
+		return b.runZae(ctx, r.zaeArgs(action)...)
 	}
 
 	for _, args := range r.helmCommands(b.helm, action) {

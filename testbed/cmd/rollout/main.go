@@ -1,20 +1,58 @@
 // Command rollout compares the changes of one chart by zae and by Helm, on the real node. It then sends requests through
-// zae's proxy during such changes, and exits with 1 if any of them fails or reaches a replaced pod.
+// zae's proxy during such changes, and exits with 1 if any of them fails or reaches a replaced pod. Last, it measures what a
+// backup adds to a release.
 package main
 
 import (
 	"context"
-	"errors"
 	"flag"
 	"fmt"
 	"os"
 	"os/signal"
+	"slices"
+	"strings"
 	"syscall"
 )
+
+const (
+	partTimes       = "times"
+	partRequests    = "requests"
+	partSmallBackup = "small-backup"
+	partLargeBackup = "large-backup"
+)
+
+var allParts = []string{partTimes, partRequests, partSmallBackup, partLargeBackup}
 
 type options struct {
 	zae, helm        string
 	rounds, requests int
+	parts, actions   []string
+}
+
+// runs reports whether any of the parts is selected and has something to do.
+func (o options) runs(parts ...string) bool {
+	return slices.ContainsFunc(parts, func(part string) bool {
+		count := o.rounds
+		if part == partRequests {
+			count = o.requests
+		}
+		return count > 0 && slices.Contains(o.parts, part)
+	})
+}
+
+// subsetFlag defines a flag with a comma-separated list of choices. The default is all of them.
+func subsetFlag(selected *[]string, name, usage string, choices []string) {
+	*selected = choices
+	flag.Func(name, usage+" (default "+strings.Join(choices, ",")+")", func(list string) error {
+		names := strings.Split(list, ",")
+		for _, name := range names {
+			if !slices.Contains(choices, name) {
+				return fmt.Errorf("%q is not one of %s", name, strings.Join(choices, ", "))
+			}
+		}
+		*selected = slices.DeleteFunc(slices.Clone(choices), func(choice string) bool { return !slices.Contains(names, choice) })
+		return nil
+	})
 }
 
 func main() {
@@ -23,6 +61,8 @@ func main() {
 	flag.StringVar(&o.helm, "helm", "helm", "path of Helm 4")
 	flag.IntVar(&o.rounds, "rounds", 5, "how often each change is timed; 0 skips that")
 	flag.IntVar(&o.requests, "requests", 20000, "repeat zae's changes until this many requests have been sent; 0 skips them")
+	subsetFlag(&o.parts, "parts", "the parts to run", allParts)
+	subsetFlag(&o.actions, "actions", "the actions that the part times measures", timedActions)
 	flag.Parse()
 
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
@@ -34,19 +74,29 @@ func main() {
 	}
 }
 
-func run(ctx context.Context, o options) (err error) {
-	b, err := start(ctx, o)
-	if err != nil {
+// run gives the backups a node of their own, so that the other parts run without a database's operator.
+func run(ctx context.Context, o options) error {
+	if o.runs(partTimes, partRequests) {
+		if err := onNewNode(ctx, o, (*bench).runChanges); err != nil {
+			return err
+		}
+	}
+	if o.runs(partSmallBackup, partLargeBackup) {
+		return onNewNode(ctx, o, (*bench).runBackups)
+	}
+	return nil
+}
+
+func (b *bench) runChanges(ctx context.Context) error {
+	if err := b.install(ctx); err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, b.cluster.Node.Stop()) }()
-
-	if o.rounds > 0 {
+	if b.runs(partTimes) {
 		if err := b.compareTimes(ctx); err != nil {
 			return err
 		}
 	}
-	if o.requests == 0 {
+	if !b.runs(partRequests) {
 		return nil
 	}
 	stopS3, err := b.startRepository(ctx)

@@ -11,10 +11,10 @@ import (
 )
 
 // reportTimes prints the median time of each milestone, and how much later than Helm each tool exited.
-func reportTimes(timed []measurement) error {
+func reportTimes(actions []string, timed []measurement) error {
 	w := tabwriter.NewWriter(os.Stdout, 0, 0, 2, ' ', 0)
 	fmt.Fprintf(w, "ACTION\tSIGTERM\tTOOL\t%s\tRANGE\tAFTER HELM\n", strings.ToUpper(strings.Join(milestones, "\t")))
-	for _, action := range timedActions {
+	for _, action := range actions {
 		for _, sigterm := range sigtermModes {
 			helm := sortedTimes(timed, toolHelm, sigterm, action, commandExited)
 			for _, tool := range []string{toolZae, toolHelm} {
@@ -67,4 +67,45 @@ func reportRequests(scenarios []*scenario) error {
 		return err
 	}
 	return errors.Join(errs...)
+}
+
+// reportBackups prints the medians of each part, and returns an error if a request failed or reached a replaced pod.
+func reportBackups(costs []backupCost) error {
+	figures := []struct {
+		name string
+		of   func(timedRelease) time.Duration
+	}{
+		{"release takes", func(r timedRelease) time.Duration { return r.took }},
+		{"requests are held for", func(r timedRelease) time.Duration { return r.tally.Held }},
+		{"slowest request", func(r timedRelease) time.Duration { return r.tally.Slowest }},
+	}
+
+	var errs []error
+	w := tabwriter.NewWriter(os.Stdout, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(w, "\nPART\tFIGURE\tWITHOUT BACKUP\tWITH BACKUP\tRANGE\tADDED")
+	for _, cost := range costs {
+		for _, figure := range figures {
+			without := sortedSeconds(cost.without, figure.of)
+			with := sortedSeconds(cost.with, figure.of)
+			fmt.Fprintf(w, "%s\t%s\t%.2fs\t%.2fs\t%.2fs to %.2fs\t%+.2fs\n",
+				cost.part, figure.name, median(without), median(with), slices.Min(with), slices.Max(with), median(with)-median(without))
+		}
+		for _, r := range slices.Concat(cost.without, cost.with) {
+			if err := r.tally.Err(); err != nil {
+				errs = append(errs, fmt.Errorf("%s: %w", cost.part, err))
+			}
+		}
+	}
+	if err := w.Flush(); err != nil {
+		return err
+	}
+	return errors.Join(errs...)
+}
+
+func sortedSeconds(releases []timedRelease, figure func(timedRelease) time.Duration) (seconds []float64) {
+	for _, r := range releases {
+		seconds = append(seconds, figure(r).Seconds())
+	}
+	slices.Sort(seconds)
+	return seconds
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
+	"slices"
 	"time"
 )
 
@@ -22,7 +23,10 @@ type measurement struct {
 }
 
 // compareTimes times each action with zae and with Helm, in turn. It sends no requests, which would slow only zae.
-func (b *bench) compareTimes(ctx context.Context) error {
+func (b *bench) compareTimes(ctx context.Context) (err error) {
+	if b.timeline, err = watchTimeline(ctx, b.cluster); err != nil {
+		return err
+	}
 	// The first release also pulls the image and starts zae's render worker, so it is not counted.
 	if err := b.withRelease(ctx, release{tool: toolZae}, func(r release) error { return b.execute(ctx, r, actionInstall) }); err != nil {
 		return err
@@ -40,15 +44,15 @@ func (b *bench) compareTimes(ctx context.Context) error {
 			}
 		}
 	}
-	return reportTimes(timed)
+	return reportTimes(b.actions, timed)
 }
 
 func (b *bench) timeActions(ctx context.Context, tool, sigterm string) (measured []measurement, err error) {
 	err = b.withRelease(ctx, release{tool: tool, values: []string{"sigterm=" + sigterm}}, func(r release) error {
 		settle()
-		for _, action := range timedActions {
-			if action == actionMigrate { // the timed one has to replace a finished Job
-				if err := b.execute(ctx, r, action); err != nil {
+		for i, action := range b.actions {
+			for _, earlier := range prerequisites(action, b.actions[:i]) {
+				if err := b.execute(ctx, r, earlier); err != nil {
 					return err
 				}
 				settle()
@@ -68,6 +72,20 @@ func (b *bench) timeActions(ctx context.Context, tool, sigterm string) (measured
 		return nil
 	})
 	return measured, err
+}
+
+// prerequisites returns the actions that have to run, without being timed, between the finished ones and the next.
+func prerequisites(next string, finished []string) (actions []string) {
+	if len(finished) == 0 && next != actionInstall {
+		actions = append(actions, actionInstall)
+	}
+	if next == actionRollback && !slices.Contains(finished, actionUpgrade) {
+		actions = append(actions, actionUpgrade)
+	}
+	if next == actionMigrate { // the timed one has to replace a finished Job
+		actions = append(actions, actionMigrate)
+	}
+	return actions
 }
 
 // settle lets the node become idle. The random part keeps the changes out of step with the one-second loops of the

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -19,6 +20,8 @@ const (
 	interval = 10 * time.Millisecond
 	// timeout is longer than the proxy holds a request.
 	timeout = time.Minute
+	// heldAfter is longer than a request takes unless the proxy holds it.
+	heldAfter = 250 * time.Millisecond
 )
 
 // Client sends requests to one addon as an admin.
@@ -131,12 +134,15 @@ func (c *Client) During(ctx context.Context, tally *Tally, command func() error)
 type Tally struct {
 	Sent    int
 	Slowest time.Duration
-	Failed  []error
+	// Held is the time during which the proxy held any request.
+	Held   time.Duration
+	Failed []error
 	// Stale counts the requests that were sent after a command had exited, and that a replaced pod answered.
 	Stale int
 }
 
 func (t *Tally) add(responses []Response, began, exited time.Time) {
+	t.Held += heldTime(responses)
 	replaced := map[string]bool{}
 	for _, r := range responses {
 		if r.Sent.Add(r.Took).Before(began) {
@@ -153,6 +159,20 @@ func (t *Tally) add(responses []Response, began, exited time.Time) {
 			t.Stale++
 		}
 	}
+}
+
+// heldTime returns the length of the union of the slow requests' intervals.
+func heldTime(responses []Response) (held time.Duration) {
+	bySent := slices.SortedFunc(slices.Values(responses), func(a, b Response) int { return a.Sent.Compare(b.Sent) })
+	var counted time.Time
+	for _, r := range bySent {
+		answered := r.Sent.Add(r.Took)
+		if r.Took > heldAfter && answered.After(counted) {
+			held += min(r.Took, answered.Sub(counted))
+			counted = answered
+		}
+	}
+	return held
 }
 
 // Err returns an error if a request failed or reached a replaced pod.
