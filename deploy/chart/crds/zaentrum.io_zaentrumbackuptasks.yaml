@@ -1002,6 +1002,11 @@ spec:
                 description: Since is when the phase began.
                 format: date-time
                 type: string
+              singlePod:
+                description: SinglePod is true if the phase Saving takes the whole
+                  backup in one pod. If that fails, the task clears it and starts
+                  again.
+                type: boolean
               stoppedAt:
                 description: StoppedAt is when the addon was asked to stop, and DowntimeSeconds
                   how long that request lasted.
