@@ -17,6 +17,7 @@ func (r *reconciler) converge(
 	request engine.Request,
 	inherited *kept.Record,
 	known *redaction.Secrets,
+	stop stopKind,
 ) (*outcome, error) {
 	// Deployed pods need their VPN policy even if the chart cannot be fetched or the plan is blocked.
 	ensurePolicy := r.vpnEnsurer(a, request.Platform.Spec.VPN)
@@ -24,7 +25,7 @@ func (r *reconciler) converge(
 		return nil, err
 	}
 
-	if anyStoppedForCopy(a, request.Workloads) { // the data has moved, so the deployed version must not start again
+	if stop == stoppedForCopy && anyStoppedForCopy(a, request.Workloads) {
 		request.UpgradedRevision = upgradeAfterCopy(a)
 	}
 
@@ -45,6 +46,9 @@ func (r *reconciler) converge(
 	prepared, err := r.engine.Prepare(ctx, request, checked, owner(a))
 	if err != nil {
 		return nil, err
+	}
+	if stop == stoppedForBackup && needsRunningAddon(prepared) {
+		return startingOutcome(), nil
 	}
 
 	if prepared.Objects != nil { // also for a refused plan, so that the status lists a PVC that it renders again as kept

@@ -110,7 +110,7 @@ func (r *reconciler) resumeAfterJobs(ctx context.Context, a *v1alpha1.ZaentrumAd
 	if _, err := r.resume(ctx, a, func(s resumeState) bool { return s.ForJobs }); err != nil {
 		return nil, err
 	}
-	return &outcome{waiting: "starting the stopped Deployments", retryAfter: staleCacheRetry}, nil
+	return startingOutcome(), nil
 }
 
 // needsStop reports whether a pre-upgrade Job may be using the PVC of a stopped Deployment, or is about to.

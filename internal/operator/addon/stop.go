@@ -32,7 +32,16 @@ type resumeState struct {
 	ForJobs bool `json:"forJobs,omitempty"`
 
 	deployment string // set by resumeStateOf
+	recreates  bool   // set by resume, if the strategy is Recreate
 }
+
+// stopKind is what a stopped Deployment means for a change.
+type stopKind int
+
+const (
+	stoppedForCopy   stopKind = iota // its data has moved, so the deployed version must not start again
+	stoppedForBackup                 // the deployed version could start again
+)
 
 // resumeStateOf returns the zero value for a missing or edited annotation, which counts as a changed connection.
 func resumeStateOf(deployment metav1.Object) (state resumeState) {
@@ -72,20 +81,23 @@ func (r *reconciler) planAndApplyUnlessStopped(ctx context.Context, a *v1alpha1.
 		return nil, err
 	}
 	if !anyStoppedForCopy(a, deployments) {
-		return r.planAndApply(ctx, a, inherited, known)
+		return r.planAndApply(ctx, a, inherited, known, stoppedForCopy)
 	}
 
 	if err := r.ensureIngressPolicy(ctx, a, inherited); err != nil {
 		return nil, err
 	}
 
-	starting := &outcome{waiting: "starting the stopped Deployments", retryAfter: staleCacheRetry}
+	if r.startsDirectly(a, deployments, bindings) {
+		return r.applyAndResume(ctx, a, inherited, known, bindings)
+	}
+
 	remaining, err := r.resume(ctx, a, func(s resumeState) bool { return s.Bindings == bindings })
 	if err != nil {
 		return nil, err
 	}
 	if !remaining {
-		return starting, nil
+		return startingOutcome(), nil
 	}
 
 	// Addons and Secrets are cached separately, so a may lack a change that was made before the stop ended.
@@ -93,7 +105,7 @@ func (r *reconciler) planAndApplyUnlessStopped(ctx context.Context, a *v1alpha1.
 		return nil, err
 	}
 
-	o, err := r.planAndApply(ctx, a, inherited, known)
+	o, err := r.planAndApply(ctx, a, inherited, known, stoppedForCopy)
 	if err != nil {
 		return nil, err
 	}
@@ -108,7 +120,11 @@ func (r *reconciler) planAndApplyUnlessStopped(ctx context.Context, a *v1alpha1.
 	}
 
 	_, err = r.resume(ctx, a, func(resumeState) bool { return true })
-	return starting, err
+	return startingOutcome(), err
+}
+
+func startingOutcome() *outcome {
+	return &outcome{waiting: "starting the stopped Deployments", retryAfter: staleCacheRetry}
 }
 
 // stopRequests returns the values Secrets that ask to stop the addon. It modifies secrets.
@@ -218,6 +234,7 @@ func (r *reconciler) resume(ctx context.Context, a *v1alpha1.ZaentrumAddon, mayS
 			return false
 		}
 		state := resumeStateOf(d)
+		state.recreates = d.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType
 		if !mayStart(state) {
 			remaining = true
 			return false
