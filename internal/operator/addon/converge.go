@@ -100,6 +100,12 @@ func (r *reconciler) converge(
 		}
 	}
 
+	if stop == stoppedForBackup {
+		if err := r.pauseUntilStart(ctx, a, prepared); err != nil {
+			return nil, err
+		}
+	}
+
 	r.announceRecreate(ctx, a, prepared)
 	converged, err := r.engine.Converge(ctx, request, prepared, owner(a))
 	if prepared.Changeset != nil { // also after an error, which may follow some writes

@@ -5,6 +5,9 @@ import (
 	"errors"
 	"slices"
 
+	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/engine"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -45,6 +48,25 @@ func (r *reconciler) applyAndResume(
 		return nil, errors.Join(err, applyErr)
 	}
 	return startingOutcome(), applyErr
+}
+
+// pauseUntilStart pauses the stopped Deployments that the apply leaves without replicas. Their rollout would otherwise complete at
+// once, so the new pods would have no progress deadline, and a crash at their start would count as an outage.
+func (r *reconciler) pauseUntilStart(ctx context.Context, a *v1alpha1.ZaentrumAddon, p *engine.Previewed) error {
+	return r.editDeployments(ctx, a, func(d *appsv1.Deployment) bool {
+		startsWithApply := slices.ContainsFunc(p.Desired, func(o manifest.Object) bool {
+			_, hasReplicas, _ := unstructured.NestedFieldNoCopy(o.Unstructured().Object, "spec", "replicas")
+			return o.ID().Kind == "Deployment" && o.ID().Name == d.Name && hasReplicas
+		})
+		if !isStopped(a, d) || d.Spec.Paused || startsWithApply {
+			return false
+		}
+		state := resumeStateOf(d)
+		state.Paused = true
+		state.store(d)
+		d.Spec.Paused = true
+		return true
+	})
 }
 
 // needsRunningAddon reports whether a change depends on the health of pods. Its pre-upgrade Jobs wait for the old version, and

@@ -18,6 +18,9 @@ apiVersion: apps/v1
 kind: Deployment
 metadata: {name: app}
 spec:
+  {{- with .Values.replicas }}
+  replicas: {{ . }}
+  {{- end }}
   strategy: {type: {{ .Values.strategy }}}
   selector: {matchLabels: {app: web}}
   template:
@@ -73,8 +76,18 @@ func (h *fixture) firstStartedImage(name string, start func()) string {
 		return h.exists(&d, name) && *d.Spec.Replicas > 0
 	})
 	for event := range changes.ResultChan() {
-		if d, ok := event.Object.(*appsv1.Deployment); ok && d.Name == name && *d.Spec.Replicas > 0 {
-			return d.Spec.Template.Spec.Containers[0].Image
+		d, ok := event.Object.(*appsv1.Deployment)
+		if !ok || d.Name != name {
+			continue
+		}
+		image := d.Spec.Template.Spec.Containers[0].Image
+		switch started := *d.Spec.Replicas > 0; {
+		case started && d.Spec.Paused:
+			h.Fatalf("the rollout of %s is paused", image)
+		case started:
+			return image
+		case image != "example/x:1" && !d.Spec.Paused:
+			h.Fatalf("%s is rolled out without replicas", image)
 		}
 	}
 	h.Fatal("the watch ended early")
@@ -88,10 +101,11 @@ func TestDirectStart(t *testing.T) {
 		saved            bool
 		want             string
 	}{
-		"Recreate":           {"Recreate", `"tag":2`, true, "example/x:2"},
-		"rolling update":     {"RollingUpdate", `"tag":2`, true, "example/x:1"},
-		"incomplete backup":  {"Recreate", `"tag":2`, false, "example/x:1"},
-		"change that prunes": {"Recreate", `"tag":2,"prune":true`, true, "example/x:1"},
+		"Recreate":            {"Recreate", `"tag":2`, true, "example/x:2"},
+		"chart with replicas": {"Recreate", `"tag":2,"replicas":1`, true, "example/x:2"},
+		"rolling update":      {"RollingUpdate", `"tag":2`, true, "example/x:1"},
+		"incomplete backup":   {"Recreate", `"tag":2`, false, "example/x:1"},
+		"change that prunes":  {"Recreate", `"tag":2,"prune":true`, true, "example/x:1"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

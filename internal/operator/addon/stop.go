@@ -30,6 +30,8 @@ type resumeState struct {
 	Bindings string `json:"bindings"`
 	// ForJobs is set if the Deployment is stopped for a pre-upgrade Job, rather than for a copy of its data.
 	ForJobs bool `json:"forJobs,omitempty"`
+	// Paused is set if zae has paused the Deployment's rollout until it starts.
+	Paused bool `json:"paused,omitempty"`
 
 	deployment string // set by resumeStateOf
 	recreates  bool   // set by resume, if the strategy is Recreate
@@ -240,6 +242,9 @@ func (r *reconciler) resume(ctx context.Context, a *v1alpha1.ZaentrumAddon, mayS
 			return false
 		}
 		delete(d.Annotations, v1alpha1.AnnotationResume)
+		if state.Paused {
+			d.Spec.Paused = false
+		}
 		if *d.Spec.Replicas == 0 { // otherwise the apply has set the chart's count
 			d.Spec.Replicas = new(max(state.Replicas, 1))
 		}
