@@ -3,6 +3,7 @@ package backup
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"maps"
 	"slices"
 
@@ -40,25 +41,42 @@ func (r valuesComparer) keepRotated(ctx context.Context, previous, restored *rec
 	return out, nil
 }
 
-// withSecretAt is withSecretsOf for one secret input.
+// withSecretAt returns a copy of the record with one secret input of another, from the same source.
 func (rec *record) withSecretAt(path []string, other *record) *record {
 	out := *rec
 	source, isSet := other.secretSource(path)
 	out.Addon.Spec.ValuesFrom = slices.DeleteFunc(slices.Clone(rec.Addon.Spec.ValuesFrom), func(s v1alpha1.ValuesSource) bool {
-		return s == source || (rec.isSecret(s) && s.TargetPath == values.JoinPath(path))
+		return s != source && rec.isSecret(s) && s.TargetPath == values.JoinPath(path)
 	})
 	if !isSet {
 		return &out
 	}
 
-	out.Addon.Spec.ValuesFrom = append(out.Addon.Spec.ValuesFrom, source)
+	content, _ := other.read(source)
+	if source.TargetPath == "" {
+		content = rec.documentWith(source, path, other)
+	}
 	out.Secrets = slices.Clone(rec.Secrets)
-	rotated := other.secret(source.Name)
-	if s := out.secret(source.Name); s != nil { // its other keys return
-		s.Data = maps.Collect(maps.All(s.Data))
-		s.Data[source.Key()] = rotated.Data[source.Key()]
-	} else {
-		out.Secrets = append(out.Secrets, *rotated)
+	if out.secret(source.Name) == nil {
+		out.Secrets = append(out.Secrets, *other.secret(source.Name))
+	}
+	s := out.secret(source.Name)
+	s.Data = maps.Collect(maps.All(s.Data)) // its other keys return
+	s.Data[source.Key()] = []byte(content)
+
+	if winner, _ := out.secretSource(path); winner != source {
+		others := slices.DeleteFunc(out.Addon.Spec.ValuesFrom, func(s v1alpha1.ValuesSource) bool { return s == source })
+		out.Addon.Spec.ValuesFrom = append(others, source)
 	}
 	return &out
+}
+
+// documentWith returns the record's values document with one value of another record's. The other values in that one may be
+// those that the restore brought back.
+func (rec *record) documentWith(source v1alpha1.ValuesSource, path []string, other *record) string {
+	document := values.CloneTree(rec.valuesOf(source))
+	value, _ := values.Get(other.valuesOf(source), path)
+	values.Set(document, path, value)
+	text, _ := json.Marshal(document) // decoded values
+	return string(text)
 }

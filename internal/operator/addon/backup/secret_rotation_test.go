@@ -61,3 +61,29 @@ func TestRestore_CancelKeepsARotatedSecret(t *testing.T) {
 		})
 	}
 }
+
+func TestRestore_CancelKeepsOnlyTheRotatedKeyOfADocument(t *testing.T) {
+	c := newCluster(t)
+	source := secretSource("notes", "document", "")
+	setDocument := func(a, b string) {
+		c.putSecret("notes", source.Name, source.Key(), "a: "+a+"\nb: "+b)
+		c.editAddon("notes", func(addon *v1alpha1.ZaentrumAddon) {
+			addon.Generation++
+			addon.Spec.ValuesFrom = []v1alpha1.ValuesSource{source}
+		})
+	}
+	setDocument("saved", "leaked")
+	c.files("touch corrupt")
+	c.backUp()
+	c.files("rm corrupt")
+	setDocument("previous", "previous")
+
+	spec := taskSpec{Action: v1alpha1.ActionRestore, Addon: "notes", KeepSecrets: new(false), Confirmed: true}
+	restore := c.await(c.start(spec), v1alpha1.BackupUnhealthy)
+	setDocument("rotated", "leaked")
+	c.must(c.api.Delete(c.Context(), restore))
+	c.finish(restore, v1alpha1.BackupCanceled)
+
+	c.equal("the sources", c.addon("notes").Spec.ValuesFrom, []v1alpha1.ValuesSource{source})
+	c.equal("the document", c.secretValue(source.Name, source.Key()), `{"a":"rotated","b":"previous"}`)
+}
