@@ -3,11 +3,13 @@ package main
 import (
 	"context"
 	"crypto/rand"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"strconv"
 	"strings"
+	"sync"
 	"syscall"
 	"time"
 
@@ -40,6 +42,7 @@ type backupCost struct {
 // store is an addon with a PVC and a database, which gets requests during each release.
 type store struct {
 	*bench
+	name   string
 	client *loadgen.Client
 	tag    int // of the deployed image
 }
@@ -57,64 +60,68 @@ func (b *bench) runBackups(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	stopS3 = sync.OnceFunc(stopS3)
 	defer stopS3()
 
-	s := &store{bench: b, client: loadgen.NewClient(b.cluster, storeAddon, false), tag: 1}
-	defer s.client.Close()
-	if err := s.add(ctx); err != nil {
-		return err
-	}
-
-	var costs []backupCost
-	for _, part := range []string{partSmallBackup, partLargeBackup} {
-		if !b.runs(part) {
-			continue
-		}
-		cost, err := s.measure(ctx, part)
-		if err != nil {
-			return err
-		}
-		costs = append(costs, cost)
-	}
-	return reportBackups(costs)
-}
-
-func (s *store) add(ctx context.Context) error {
-	chart, err := s.cluster.PushFS(ctx, storeAddon, os.DirFS(filepath.Join(testbed.Root(), "testbed/cmd/rollout/backup-chart")))
+	chart, err := b.cluster.PushFS(ctx, storeAddon, os.DirFS(filepath.Join(testbed.Root(), "testbed/cmd/rollout/backup-chart")))
 	if err != nil {
 		return err
 	}
-	return s.runZae(ctx, "addon", "add", chart, "--version=1.0.0", "--create-services", "--yes", "--wait", "--timeout=15m")
+	s := &store{bench: b, name: storeAddon, client: loadgen.NewClient(b.cluster, storeAddon, false), tag: 1}
+	defer s.client.Close()
+	if err := s.add(ctx, chart); err != nil {
+		return err
+	}
+
+	// The storage stays down after the last part.
+	for _, part := range []struct {
+		name string
+		run  func() error
+	}{
+		{partSmallBackup, func() error { return s.measure(ctx, partSmallBackup) }},
+		{partFiveBackups, func() error { return s.measureTogether(ctx, chart) }},
+		{partLargeBackup, func() error { return s.measure(ctx, partLargeBackup) }},
+		{partSkippedBackup, func() error { return s.measureSkipped(ctx, stopS3) }},
+	} {
+		if b.runs(part.name) {
+			err = errors.Join(err, part.run())
+		}
+	}
+	return err
 }
 
-func (s *store) measure(ctx context.Context, part string) (backupCost, error) {
+func (s *store) add(ctx context.Context, chart string) error {
+	return s.runZae(ctx, "addon", "add", chart, "--name", s.name, "--version=1.0.0", "--create-services", "--yes", "--wait", "--timeout=15m")
+}
+
+func (s *store) measure(ctx context.Context, part string) error {
 	cost := backupCost{part: part}
 	if part == partLargeBackup {
 		if err := s.fillVolume(ctx); err != nil {
-			return cost, err
+			return err
 		}
 	}
 	// The first backup also pulls the images and uploads every file, so it is not counted.
-	if err := s.runZae(ctx, "addon", "backup", storeAddon); err != nil {
-		return cost, err
+	if err := s.runZae(ctx, "addon", "backup", s.name); err != nil {
+		return err
 	}
 
 	for range s.rounds {
 		without, err := s.timeRelease(ctx)
 		if err != nil {
-			return cost, err
+			return err
 		}
 		s.tag = 3 - s.tag
 		with, err := s.timeRelease(ctx)
 		if err != nil {
-			return cost, err
+			return err
 		}
 		fmt.Fprintf(os.Stderr, "%s: %.1f s without a backup, held for %.1f s; %.1f s with one, held for %.1f s\n",
 			part, without.took.Seconds(), without.tally.Held.Seconds(), with.took.Seconds(), with.tally.Held.Seconds())
 		cost.without = append(cost.without, without)
 		cost.with = append(cost.with, with)
 	}
-	return cost, nil
+	return reportBackups(cost)
 }
 
 // timeRelease replaces the pod. That takes a backup only if the tag has changed.
@@ -122,17 +129,21 @@ func (s *store) timeRelease(ctx context.Context) (timed timedRelease, _ error) {
 	if err := s.awaitIdle(ctx); err != nil {
 		return timed, err
 	}
-	values := fmt.Sprintf("--set=version=v%s,tag=%d", rand.Text(), s.tag)
 	err := s.client.During(ctx, &timed.tally, func() error {
 		began := time.Now()
-		err := s.runZae(ctx, "addon", "upgrade", storeAddon, values, "--yes", "--wait")
+		err := s.release(ctx)
 		timed.took = time.Since(began)
 		return err
 	})
 	return timed, err
 }
 
-// awaitIdle waits for the addon and for the tasks that follow a backup, such as a prune, which would delay the next one.
+func (s *store) release(ctx context.Context) error {
+	values := fmt.Sprintf("--set=version=v%s,tag=%d", rand.Text(), s.tag)
+	return s.runZae(ctx, "addon", "upgrade", s.name, values, "--yes", "--wait")
+}
+
+// awaitIdle waits for all addons and for the tasks that follow a backup, such as a prune, which would delay the next one.
 func (s *store) awaitIdle(ctx context.Context) error {
 	const unfinished = `{{range .items}}{{if not (eq (print .status.phase) "Succeeded" "Failed")}}{{.metadata.name}}{{end}}{{end}}`
 	err := wait.PollUntilContextTimeout(ctx, 500*time.Millisecond, 5*time.Minute, true, func(ctx context.Context) (bool, error) {
@@ -142,7 +153,7 @@ func (s *store) awaitIdle(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("wait for the backup tasks: %w", err)
 	}
-	if _, err := s.cluster.Kubectl(ctx, "", "wait", "--for=condition=Ready", "--timeout=5m", "zaddon/"+storeAddon); err != nil {
+	if _, err := s.cluster.Kubectl(ctx, "", "wait", "--for=condition=Ready", "--timeout=5m", "zaddon", "--all"); err != nil {
 		return err
 	}
 	settle()
@@ -151,7 +162,7 @@ func (s *store) awaitIdle(ctx context.Context) error {
 
 // fillVolume writes random files to the volume's directory on the node.
 func (s *store) fillVolume(ctx context.Context) error {
-	volume, err := s.cluster.Kubectl(ctx, "", "get", "pvc/"+storeAddon, "-o", "jsonpath={.spec.volumeName}")
+	volume, err := s.cluster.Kubectl(ctx, "", "get", "pvc/"+s.name, "-o", "jsonpath={.spec.volumeName}")
 	if err != nil {
 		return err
 	}

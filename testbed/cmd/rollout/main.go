@@ -15,13 +15,18 @@ import (
 )
 
 const (
-	partTimes       = "times"
-	partRequests    = "requests"
-	partSmallBackup = "small-backup"
-	partLargeBackup = "large-backup"
+	partTimes         = "times"
+	partRequests      = "requests"
+	partSmallBackup   = "small-backup"
+	partFiveBackups   = "five-backups"
+	partLargeBackup   = "large-backup"
+	partSkippedBackup = "skipped-backup"
 )
 
-var allParts = []string{partTimes, partRequests, partSmallBackup, partLargeBackup}
+var (
+	backupParts = []string{partSmallBackup, partFiveBackups, partLargeBackup, partSkippedBackup}
+	allParts    = append([]string{partTimes, partRequests}, backupParts...)
+)
 
 type options struct {
 	zae, helm        string
@@ -81,7 +86,7 @@ func run(ctx context.Context, o options) error {
 			return err
 		}
 	}
-	if o.runs(partSmallBackup, partLargeBackup) {
+	if o.runs(backupParts...) {
 		return onNewNode(ctx, o, (*bench).runBackups)
 	}
 	return nil

@@ -70,7 +70,7 @@ func reportRequests(scenarios []*scenario) error {
 }
 
 // reportBackups prints the medians of each part, and returns an error if a request failed or reached a replaced pod.
-func reportBackups(costs []backupCost) error {
+func reportBackups(cost backupCost) error {
 	figures := []struct {
 		name string
 		of   func(timedRelease) time.Duration
@@ -83,17 +83,15 @@ func reportBackups(costs []backupCost) error {
 	var errs []error
 	w := tabwriter.NewWriter(os.Stdout, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(w, "\nPART\tFIGURE\tWITHOUT BACKUP\tWITH BACKUP\tRANGE\tADDED")
-	for _, cost := range costs {
-		for _, figure := range figures {
-			without := sortedSeconds(cost.without, figure.of)
-			with := sortedSeconds(cost.with, figure.of)
-			fmt.Fprintf(w, "%s\t%s\t%.2fs\t%.2fs\t%.2fs to %.2fs\t%+.2fs\n",
-				cost.part, figure.name, median(without), median(with), slices.Min(with), slices.Max(with), median(with)-median(without))
-		}
-		for _, r := range slices.Concat(cost.without, cost.with) {
-			if err := r.tally.Err(); err != nil {
-				errs = append(errs, fmt.Errorf("%s: %w", cost.part, err))
-			}
+	for _, figure := range figures {
+		without := sortedSeconds(cost.without, figure.of)
+		with := sortedSeconds(cost.with, figure.of)
+		fmt.Fprintf(w, "%s\t%s\t%.2fs\t%.2fs\t%.2fs to %.2fs\t%+.2fs\n",
+			cost.part, figure.name, median(without), median(with), slices.Min(with), slices.Max(with), median(with)-median(without))
+	}
+	for _, r := range slices.Concat(cost.without, cost.with) {
+		if err := r.tally.Err(); err != nil {
+			errs = append(errs, fmt.Errorf("%s: %w", cost.part, err))
 		}
 	}
 	if err := w.Flush(); err != nil {
