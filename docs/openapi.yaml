@@ -1277,6 +1277,10 @@ components:
           items:
             $ref: '#/components/schemas/Backup'
           type: array
+        concurrent:
+          description: Concurrent is true while other addons' backups may use the
+            repository together with this one.
+          type: boolean
         databases:
           description: Databases is the usage of the databases that the task saved.
           items:

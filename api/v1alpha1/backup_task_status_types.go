@@ -82,6 +82,9 @@ type BackupTaskStatus struct {
 	// Attempt numbers the task's Jobs. It increases after each failure.
 	// +optional
 	Attempt int32 `json:"attempt,omitempty"`
+	// Concurrent is true while other addons' backups may use the repository together with this one.
+	// +optional
+	Concurrent bool `json:"concurrent,omitempty"`
 	// SinglePod is true if the phase Saving takes the whole backup in one pod. If that fails, the task clears it and starts again.
 	// +optional
 	SinglePod bool `json:"singlePod,omitempty"`

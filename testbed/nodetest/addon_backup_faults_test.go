@@ -111,12 +111,18 @@ func (b *backupHarness) runWithFaults(spec string, phases []string, inject func(
 			break
 		}
 		inject(b, task)
-		wait.For(b, "the task is released", func() error {
-			_, err := b.Kubectl(b.ctx, "", "label", "--overwrite", task, "hold="+append(phases[hit+1:len(phases):len(phases)], "none")[0])
-			return err
-		})
+		b.hold(task, phases[hit+1:])
 	}
 	return b.awaitTask(task, "Succeeded"), hit
+}
+
+// hold lets a task run to the first of the phases, or to its end.
+func (b *backupHarness) hold(task string, phases []string) {
+	label := "hold=" + append(slices.Clone(phases), "none")[0]
+	wait.For(b, "the task is released", func() error {
+		_, err := b.Kubectl(b.ctx, "", "label", "--overwrite", task, label)
+		return err
+	})
 }
 
 // killContainers sends SIGKILL to the running containers of the pods with a label, and reports whether there were any.

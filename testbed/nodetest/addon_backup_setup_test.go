@@ -1,6 +1,7 @@
 package nodetest
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -35,6 +36,7 @@ type backupHarness struct {
 	*harness
 	storage, restic string
 	stopS3          func()
+	ledgerCopy      string // replaces the ledger's name
 }
 
 // seededStorage returns a directory with an empty repository for resticPassword. Its key is cheap to derive (scrypt with
@@ -114,10 +116,14 @@ func (b *backupHarness) runRestic(args ...string) string {
 	return string(out)
 }
 
+// ledger returns the name of the addon on which the following helpers work.
+func (b *backupHarness) ledger() string { return cmp.Or(b.ledgerCopy, "ledger") }
+
 // pushLedger pushes the chart in testdata, with edits as in PushFS.
 func (b *backupHarness) pushLedger(edits ...string) string {
 	b.Helper()
-	ref, err := b.PushFS(b.ctx, "ledger", os.DirFS("testdata/ledger"), append(edits, "POSTGRES", b.Image("cloudnative-pg/postgresql:"+images.PostgresVersion))...)
+	edits = append(edits, "ledger", b.ledger(), "POSTGRES", b.Image("cloudnative-pg/postgresql:"+images.PostgresVersion))
+	ref, err := b.PushFS(b.ctx, b.ledger(), os.DirFS("testdata/ledger"), edits...)
 	b.must(err)
 	return ref
 }
@@ -133,13 +139,13 @@ func (b *backupHarness) addLedger(flags ...string) {
 func (b *backupHarness) ledgerPod() (pod string) {
 	b.Helper()
 	wait.For(b, "the ledger runs", func() error {
-		out, _ := b.Kubectl(b.ctx, "", "get", "pod", "-l", "app=ledger", "--no-headers")
+		out, _ := b.Kubectl(b.ctx, "", "get", "pod", "-l", "app="+b.ledger(), "--no-headers")
 		f := strings.Fields(out)
 		if strings.Count(strings.TrimSpace(out), "\n") > 0 || len(f) < 3 || f[1] != "1/1" || f[2] != "Running" {
 			return fmt.Errorf("pods: %s", out)
 		}
 		pod = f[0]
-		return wait.Equal(b.get("zaddon/ledger", ".status.phase"), "Ready")
+		return wait.Equal(b.get("zaddon/"+b.ledger(), ".status.phase"), "Ready")
 	})
 	return pod
 }

@@ -352,8 +352,10 @@ func (r jobRunner) runForResult(ctx context.Context, jobs ...job) (result, error
 const keptAttempts = 4 * maxFailures
 
 func (r jobRunner) keepsLog(j *batchv1.Job, pods []corev1.Pod) bool {
-	if exit := decisiveExit(podsOf(j.Name, pods)); exit != nil && exit.ExitCode == exitRowSecurity && r.in(v1alpha1.BackupSucceeded) {
-		return false // another Job has dumped the database
+	exit := decisiveExit(podsOf(j.Name, pods))
+	repeated := exit != nil && (exit.ExitCode == exitRowSecurity || exit.ExitCode == exitUnprepared)
+	if repeated && r.in(v1alpha1.BackupSucceeded) { // another Job has done its work
+		return false
 	}
 	failed := slices.ContainsFunc(podsOf(j.Name, pods), func(p corev1.Pod) bool { return p.Status.Phase == corev1.PodFailed })
 	return failed && r.task.Status.Attempt-attemptOf(j.Name) <= keptAttempts

@@ -18,8 +18,12 @@ func (c *fakeCluster) locks() string { return c.shell(`ls "$1/repository/locks"`
 
 // holdLock runs a restic command under another host name. It waits for its input with a lock, whose ID is returned.
 func (c *fakeCluster) holdLock(command string) (lock string) {
+	return c.holdLockAs("lost-cluster", command)
+}
+
+func (c *fakeCluster) holdLockAs(host, command string) (lock string) {
 	c.shell(`chmod -R a+rX "$1/repository"`, c.dir) // the user namespace does not map the Jobs' users, who own the files
-	cmd := exec.CommandContext(c.Context(), "sh", "-c", "busybox hostname lost-cluster && exec restic --no-cache "+command)
+	cmd := exec.CommandContext(c.Context(), "sh", "-c", "busybox hostname "+host+" && exec restic --no-cache "+command)
 	cmd.Env = append(os.Environ(), "RESTIC_PASSWORD=password", "RESTIC_REPOSITORY="+filepath.Join(c.dir, "repository"))
 	cmd.SysProcAttr = &syscall.SysProcAttr{
 		Cloneflags:  unix.CLONE_NEWUSER | unix.CLONE_NEWUTS,
@@ -60,6 +64,35 @@ func TestLock_SharedOneBlocksNoBackup(t *testing.T) {
 	lock := c.holdLock("backup --stdin")
 	c.do(v1alpha1.ActionBackup, taskSpec{}, "")
 	c.equal("the lock", c.locks(), lock)
+}
+
+// The Jobs of all tasks have the same host name, so a lock with it may be abandoned, or that of another addon's backup.
+func TestLock_OwnSharedOneStaysUntilAPrune(t *testing.T) {
+	c := newCluster(t)
+	expired := c.backUp()
+	c.backUpUntilExpiry()
+	c.addAddon("other")
+	lock := c.holdLockAs(c.shell("uname -n"), "backup --stdin")
+	c.do(v1alpha1.ActionBackup, taskSpec{Addon: "other"}, "")
+	c.equal("the lock", c.locks(), lock)
+
+	c.equal("the expired backups", c.do(v1alpha1.ActionBackup, taskSpec{}, "").Expired, []string{expired})
+	c.equal("the locks", c.locks(), "")
+}
+
+func TestLock_OwnExclusiveOneIsRemovedInALaterTurn(t *testing.T) {
+	for name, spec := range map[string]taskSpec{"ordinary": {}, "single pod": beforeChange} {
+		t.Run(name, func(t *testing.T) {
+			c := newCluster(t)
+			c.withSmallBackup()
+			c.holdLockAs(c.shell("uname -n"), "key passwd")
+			status := c.do(v1alpha1.ActionBackup, spec, "")
+			c.equal("concurrent, the warnings and the locks", []any{status.Concurrent, status.Warnings, c.locks()}, "[false [] ]")
+			c.write("current")
+			c.restore(taskSpec{}, "")
+			c.expect("saved")
+		})
+	}
 }
 
 // A cluster that is lost during an exclusive lock blocks its successor's backups for 30 minutes.

@@ -27,6 +27,8 @@ const (
 	maxSinglePodBytes = 32 << 20
 	// singlePodTimeout leaves the addon time to start while the proxy still holds its requests.
 	singlePodTimeout = 15 * time.Second
+	// singlePodOpenSeconds ends the stop sooner if the storage does not answer.
+	singlePodOpenSeconds = 5
 	// singlePodPause follows a failure, whose cause may last and would then stop the addon twice for each change.
 	singlePodPause = 7 * 24 * time.Hour
 )
@@ -136,12 +138,10 @@ func failOnceExited(failed error, pods []corev1.Pod) error {
 
 // abandon starts the addon again, before the task takes an ordinary backup.
 func (r singlePodSteps) abandon(ctx context.Context) error {
-	if err := r.stopper.release(ctx); err != nil {
+	if err := r.stopper.undo(ctx); err != nil {
 		return err
 	}
 	r.task.Status.SinglePod = false
-	r.task.Status.StoppedAt = nil
-	r.task.Status.DowntimeSeconds = 0
 
 	now := r.now()
 	return r.ledger.note(ctx, func(l *ledger) {
@@ -180,7 +180,7 @@ func (r singlePodSteps) pod(ctx context.Context, rec *record) (*corev1.PodSpec, 
 
 	restic := r.pods.addRestic(pod, recordTags(rec), stepSaveAll)
 	deadline := r.singlePodDeadline(r.options.MaxDowntime)
-	setEnv(restic, "DEADLINE", strconv.FormatInt(deadline.Unix(), 10))
+	setEnv(restic, "DEADLINE", strconv.FormatInt(deadline.Unix(), 10), "OPEN_TIMEOUT", strconv.Itoa(singlePodOpenSeconds))
 	if err := r.backup.passRecord(ctx, pod, rec); err != nil {
 		return nil, err
 	}
