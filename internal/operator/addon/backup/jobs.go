@@ -333,6 +333,10 @@ func (r jobRunner) runForResult(ctx context.Context, jobs ...job) (result, error
 	j := jobs[len(jobs)-1]
 	pods := outcomes[len(jobs)-1].pods
 	pod := &pods[slices.IndexFunc(pods, succeeded)]
+	return r.readResult(ctx, j, pod)
+}
+
+func (r jobRunner) readResult(ctx context.Context, j job, pod *corev1.Pod) (result, error) {
 	line, err := r.readLog(ctx, pod, containerResult)
 	if err != nil {
 		return result{}, fmt.Errorf("cannot read the log of pod %s: %w", pod.Name, err)

@@ -200,7 +200,8 @@ func TestPrune_IsLeftToTheNextBackup(t *testing.T) {
 		"waiting release": func(c *fakeCluster, _ string) { c.queued("notes", v1alpha1.CauseUpgrade) },
 		"planned restore": func(c *fakeCluster, expired string) {
 			restore := c.start(taskSpec{Action: v1alpha1.ActionRestore, Addon: "notes", Backup: expired})
-			for c.advance(restore); restore.Status.Phase == v1alpha1.BackupReading; c.advance(restore) {
+			for range 5 {
+				c.advance(restore)
 				c.settle()
 			}
 			c.equal("the restore's phase", restore.Status.Phase, v1alpha1.BackupPlanned)

@@ -102,30 +102,51 @@ func (r singlePodSteps) save(ctx context.Context) error {
 	}
 
 	// The Job is read first, so that the check covers all of its time.
-	out, saving := r.jobs.runForResult(ctx, r.job(rec))
+	out, saving := r.run(ctx, r.job(rec))
 	if rec.stops() {
 		if err := r.stopper.checkStopped(ctx); err != nil {
 			return err
 		}
 	}
-	if unfinished(saving) {
-		return saving
-	}
-
-	var pods corev1.PodList
-	if err := r.objects.list(ctx, &pods, r.pods.owner.labels()); err != nil {
-		return err
-	}
 	if saving != nil {
-		return failOnceExited(saving, pods.Items)
+		return saving
 	}
 
 	r.backup.warnOfUnknownUsers(rec)
 	for _, v := range rec.Volumes {
-		r.backup.noteUsage(v.part(), pods.Items)
+		r.backup.noteUsage(v.part(), out.Filesystem)
 	}
 	r.backup.noteDowntime()
 	return r.backup.complete(ctx, rec, out)
+}
+
+// run returns the pod's result as soon as it is in the log, since the kubelet takes up to a second to report an exit.
+func (r singlePodSteps) run(ctx context.Context, j job) (result, error) {
+	out, saving := r.jobs.runForResult(ctx, j)
+	if saving == nil {
+		return out, nil
+	}
+
+	var pods corev1.PodList
+	if err := r.objects.list(ctx, &pods, r.pods.owner.labels()); err != nil {
+		return result{}, err
+	}
+	if isFailure(saving) {
+		return result{}, failOnceExited(saving, pods.Items)
+	}
+	if i := slices.IndexFunc(pods.Items, printsResult); i >= 0 {
+		// The script names the repository last, so a result without it is that of a failure.
+		if out, err := r.jobs.readResult(ctx, j, &pods.Items[i]); err == nil && out.Repository != "" {
+			return out, nil
+		}
+	}
+	return result{}, saving
+}
+
+func printsResult(pod corev1.Pod) bool {
+	return slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool {
+		return c.Name == containerResult && c.State.Waiting == nil
+	})
 }
 
 // failOnceExited postpones a failure while a pod could still write the record.

@@ -30,5 +30,6 @@ if [ "$1" = save-all ]; then
 
 	[ "$(date +%s)" -lt "$DEADLINE" ] || exit $EXIT_LATE
 	save_blobs --time "$TIME"
+	printf '"%s"' "$(sed -n 's/^filesystem //p' "$REPORT" 2>/dev/null)" >"$WORK/result/filesystem.json"
 	list
 fi

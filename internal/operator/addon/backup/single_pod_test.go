@@ -87,6 +87,29 @@ func TestSinglePod_SavesFilesAndDatabase(t *testing.T) {
 	c.expect("saved")
 }
 
+func TestSinglePod_NeedsNoReportOfItsExit(t *testing.T) {
+	for name, tc := range map[string]struct {
+		age  time.Duration
+		want v1alpha1.BackupPhase
+	}{"saved": {0, v1alpha1.BackupSucceeded}, "late": {2 * time.Hour, v1alpha1.BackupSaving}} {
+		t.Run(name, func(t *testing.T) {
+			c := newCluster(t)
+			c.clock = c.clock.Add(-tc.age)
+			c.withSmallBackup()
+			backup := c.startSinglePod()
+			c.settle()
+
+			pod := items[*corev1.Pod](c, &corev1.PodList{})[0]
+			running := corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}
+			pod.Status = corev1.PodStatus{Phase: corev1.PodRunning, ContainerStatuses: []corev1.ContainerStatus{{Name: containerResult, State: running}}}
+			c.must(c.api.Status().Update(t.Context(), pod))
+			c.advance(backup)
+			c.equal("the phase", backup.Status.Phase, tc.want)
+			c.equal("the volume is measured", len(backup.Status.Volumes) == 1, tc.want == v1alpha1.BackupSucceeded)
+		})
+	}
+}
+
 func TestSinglePod_SavesAnAddonWithoutData(t *testing.T) {
 	c := newCluster(t)
 	c.editStatus = withoutClaims
