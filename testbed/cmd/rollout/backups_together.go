@@ -26,40 +26,41 @@ func (s *store) measureTogether(ctx context.Context, chart string) error {
 		return err
 	}
 
-	for _, backup := range []string{"without", "with"} {
-		var one, five []float64
-		for range s.rounds {
-			for _, group := range []struct {
-				stores  []*store
-				seconds *[]float64
-			}{{stores[:1], &one}, {stores, &five}} {
-				took, err := s.timeTogether(ctx, group.stores, backup == "with")
-				if err != nil {
-					return err
-				}
-				*group.seconds = append(*group.seconds, took.Seconds())
-			}
+	for _, backup := range []string{"with", "without"} {
+		one, err := s.timeRounds(ctx, stores[:1], backup == "with")
+		if err != nil {
+			return err
 		}
-		slices.Sort(one)
-		slices.Sort(five)
+		five, err := s.timeRounds(ctx, stores, backup == "with")
+		if err != nil {
+			return err
+		}
 		fmt.Printf("%s, %s a backup: one addon %.2fs, five %.2fs (%.2fs to %.2fs), ratio %.2f\n",
 			partFiveBackups, backup, median(one), median(five), five[0], slices.Max(five), median(five)/median(one))
 	}
 	return forEach(copies, func(c *store) error { return c.runZae(ctx, "addon", "remove", c.name, "--yes") })
 }
 
-func (s *store) timeTogether(ctx context.Context, stores []*store, newImage bool) (time.Duration, error) {
-	if err := s.awaitIdle(ctx); err != nil {
-		return 0, err
-	}
-	began := time.Now()
-	err := forEach(stores, func(c *store) error {
-		if newImage {
-			c.tag = 3 - c.tag
+// timeRounds releases the stores at once in each round, and returns the sorted times in seconds.
+func (s *store) timeRounds(ctx context.Context, stores []*store, newImage bool) (seconds []float64, _ error) {
+	for range s.rounds {
+		if err := s.awaitIdle(ctx); err != nil {
+			return nil, err
 		}
-		return c.release(ctx)
-	})
-	return time.Since(began), err
+		began := time.Now()
+		err := forEach(stores, func(c *store) error {
+			if newImage {
+				c.tag = 3 - c.tag
+			}
+			return c.release(ctx)
+		})
+		if err != nil {
+			return nil, err
+		}
+		seconds = append(seconds, time.Since(began).Seconds())
+	}
+	slices.Sort(seconds)
+	return seconds, nil
 }
 
 // forEach calls do for all stores at once.
