@@ -80,9 +80,17 @@ func helmFlagHint(cmd *cobra.Command, flag string) string {
 			return "omit " + flag + "; the namespace comes from the file in --platform"
 		}
 		return "omit " + flag + "; addons run in the namespace of their zae server"
-	case "-i", "--install":
-		if cmd.Name() == "upgrade" {
-			return "to install an addon, or replace its chart and values: zae addon add REF --name NAME"
+	case "-g", "--generate-name":
+		if has("name") {
+			return "omit " + flag + "; without NAME, the addon is named after its chart"
+		}
+	case "--keep-history":
+		if has("keep-data") {
+			return "to keep the data, version and values for a reinstall, pass --keep-data"
+		}
+	case "-a", "--all":
+		if cmd.Name() == "status" || cmd.Name() == "values" {
+			return "to list every input with its current value: zae addon inputs NAME"
 		}
 	case "--force":
 		if cmd.Name() == "upgrade" {
@@ -91,6 +99,12 @@ func helmFlagHint(cmd *cobra.Command, flag string) string {
 	case "--reuse-values", "--reset-then-reuse-values":
 		if cmd.Name() == "add" {
 			return "add replaces the values; to keep them: zae addon upgrade NAME"
+		}
+		if has("reuse-values") {
+			return "pass --reuse-values, which also uses the new chart's defaults"
+		}
+		if cmd.Name() == "install" {
+			return "to install an addon, or keep the values of an installed one: zae addon upgrade --install NAME CHART --reuse-values"
 		}
 		if has("reset-values") {
 			return "omit " + flag + "; zae keeps the current values by default"

@@ -65,7 +65,8 @@ func TestSuggestions_Lifecycle(t *testing.T) {
 	h.must(os.WriteFile(check, []byte(`{{ if not .Values.zaentrum.url }}{{ fail "isolate me" }}{{ end }}`), 0o600))
 	h.checkOutput(h.follow(1, h.zae(1, "addon", "add", notes, "--mode", "shared", "--yes"), "zae addon render"), "isolate me")
 	h.checkNoAddons()
-	h.follow(0, h.zae(2, "addon", "install", "notes", notes), "zae addon add", "--yes", "--wait")
+	h.zae(0, "addon", "install", "notes", notes, "--yes", "--wait")
+	h.checkOutput(h.zae(1, "addon", "install", "notes", notes, "--yes"), "already exists")
 
 	t.Log("upgrade: the example of a size is valid, and Helm's forms keep the values")
 	refused := h.zae(2, "addon", "upgrade", "notes", "--set", "memory=2GB", "--yes")
@@ -73,7 +74,9 @@ func TestSuggestions_Lifecycle(t *testing.T) {
 	h.zae(0, "addon", "upgrade", "notes", "--set", "memory="+size, "--dry-run")
 	h.zae(0, "addon", "upgrade", "notes", "--set", "memory=2Gi", "--yes", "--wait")
 	h.editFile(filepath.Join(notes, "Chart.yaml"), "(?m)^version: .*", "version: 0.2.0")
-	h.follow(0, h.zae(2, "addon", "upgrade", "notes", notes, "--reuse-values"), "zae addon upgrade", "--reuse-values", "--yes", "--wait")
+	h.checkOutput(h.zae(2, "addon", "upgrade", "notes", notes, "--set", "image.tag=3", "--yes"), "would reset: memory;")
+	h.zae(0, "addon", "upgrade", "notes", notes, "--set", "image.tag=3", "--reuse-values", "--dry-run")
+	h.zae(0, "addon", "upgrade", "--install", "notes", notes, "--yes", "--wait")
 	h.waitField("zaddon/notes", ".status.lastAppliedChart.version", "0.2.0")
 	h.waitField("deploy/notes", memory, "2Gi")
 
@@ -86,8 +89,7 @@ func TestSuggestions_Lifecycle(t *testing.T) {
 
 	t.Log("rollback: the history has a revision that works")
 	h.checkOutput(h.follow(0, h.zae(2, "addon", "rollback", "notes", "--revision", "99", "--yes"), "zae addon history"), `(?m)^\s*2 `)
-	revision := strings.Fields(h.suggestion(h.zae(2, "addon", "rollback", "notes", "2"), "--revision"))
-	h.zae(0, append([]string{"addon", "rollback", "notes", "--yes", "--wait"}, revision...)...)
+	h.zae(0, "addon", "rollback", "notes", "2", "--yes", "--wait")
 	h.waitField("deploy/notes", memory, "2Gi")
 
 	t.Log("remove: the list has the name, and the flag keeps the data")
@@ -158,7 +160,7 @@ func TestCatalog_InstallsOnTheDemo(t *testing.T) {
 	}
 	for _, id := range charts {
 		name := strings.TrimPrefix(id, "builtin/")
-		added := h.follow(0, h.zae(3, "addon", "install", name, "--yes"), "zae addon add", "--create-services", "--yes", "--wait")
+		added := h.zae(0, "addon", "install", name, "--create-services", "--yes", "--wait")
 		h.checkOutput(added, h.AppURL(name))
 		h.waitPhase(name, "Ready")
 	}

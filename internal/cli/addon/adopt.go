@@ -65,13 +65,5 @@ func runAdopt(ctx context.Context, a *cmdutil.App, name string, o *upgradeOption
 	if o.chart.ref == "" {
 		return fault.New(fault.NotFound, "addon %s not found", name).WithHint("to create it, pass --chart")
 	}
-	return runAdd(ctx, a, &addOptions{
-		changeFlags: o.changeFlags,
-		values:      o.values,
-		chart:       o.chart,
-		route:       o.route,
-		name:        name,
-		adopt:       o.adopt,
-		resetValues: o.resetValues,
-	})
+	return runAdd(ctx, a, o.asAdd(name))
 }

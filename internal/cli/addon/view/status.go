@@ -25,11 +25,21 @@ func NewStatus(a *cmdutil.App) *cobra.Command {
 		Long: `Show an addon's state, problems, address, last backup and components.
 
 With --watch, print each change until the addon is removed or you press Ctrl-C. With -o json, each
-change is a single line.`,
+change is a single line.
+
+As in Helm, zae addon get values NAME prints the addon's plain values instead.`,
 		Example: `  zae addon status example
   zae addon status example -o yaml`,
 		Args: statusArgs,
-		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return runStatus(ctx, a, args[0], &o) }),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if len(args) == 1 {
+				return runStatus(cmd.Context(), a, args[0], &o)
+			}
+			if flag := cmdutil.FirstFlagExcept(cmd, nil); flag != "" {
+				return fault.New(fault.Usage, "--%s applies only to the status, not to the values", flag)
+			}
+			return PrintValues(cmd.Context(), a, args[1], o.output)
+		},
 	}
 	o.output.Register(cmd.Flags())
 	cmd.Flags().BoolVar(&o.json, "json", false, "print the server's JSON response unchanged")
@@ -134,7 +144,8 @@ func readStatus(ctx context.Context, c *client.Client, name string) (*client.Res
 	return got, nil
 }
 
-// statusArgs requires an addon's name. It has hints for kubectl get without a name, and for the subcommands of helm get.
+// statusArgs requires an addon's name, which may follow "values". It has hints for kubectl get without a name, and for the
+// other subcommands of helm get.
 func statusArgs(cmd *cobra.Command, args []string) error {
 	err := cmdutil.AddonArg(cmd, args)
 	if err == nil {
@@ -148,7 +159,7 @@ func statusArgs(cmd *cobra.Command, args []string) error {
 	}
 	switch name := args[1]; args[0] {
 	case "values":
-		return fault.From(err).WithHint("to print its values: zae addon values %s -o yaml", name)
+		return nil
 	case "manifest", "all":
 		return fault.From(err).WithHint("to print its objects except Secrets, in zae's namespace: kubectl get deploy,job,svc,cm,pvc,sa -l %s=%s -o yaml",
 			v1alpha1.LabelAddon, name)

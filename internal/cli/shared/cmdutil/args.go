@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -197,9 +196,6 @@ func CheckName(name string) error {
 // AddonArg requires the name of an existing addon as the only argument.
 func AddonArg(cmd *cobra.Command, args []string) error {
 	if err := ExactArgs("NAME")(cmd, args); err != nil {
-		if revision, invalid := strconv.ParseUint(strings.Join(args[min(1, len(args)):], " "), 10, 16); invalid == nil && cmd.Name() == "rollback" {
-			return fault.From(err).WithHint("to select a revision, pass --revision %d", revision)
-		}
 		return err
 	}
 	return CheckName(args[0])

@@ -39,3 +39,20 @@ func (g *Values) Unmentioned(stored map[string]any) (paths []string) {
 	}
 	return paths
 }
+
+// KeptByMerge returns the paths at which merging the flags over the stored values has another result than the flags alone.
+func (g *Values) KeptByMerge(stored map[string]any) (paths []string) {
+	flags := *g
+	merged := flags.ApplyTo(stored)
+	alone := flags.ApplyTo(nil)
+	for _, path := range values.LeafPaths(merged) {
+		kept, _ := values.Get(merged, path)
+		if _, isEmptyMap := kept.(map[string]any); isEmptyMap { // it overrides no default
+			continue
+		}
+		if replaced, set := values.Get(alone, path); !set || !reflect.DeepEqual(kept, replaced) {
+			paths = append(paths, formatKeys(path))
+		}
+	}
+	return paths
+}

@@ -6,43 +6,41 @@ import (
 
 	"zaentrum.io/zae/internal/cli/shared/cmdutil"
 	"zaentrum.io/zae/internal/cli/shared/ui"
+	"zaentrum.io/zae/internal/cli/shared/valueflags"
 	"zaentrum.io/zae/internal/fault"
 )
 
-// resolveChart resolves a local chart or a name in the catalog to a reference, and validates that.
-func (o *addOptions) resolveChart(ctx context.Context, a *cmdutil.App) error {
-	if err := o.chart.readLocal(a, &o.values); err != nil {
+// resolve replaces a local chart or a name in the catalog with a reference, and validates that.
+func (f *chartFlags) resolve(ctx context.Context, a *cmdutil.App, inputs *valueflags.Flags) error {
+	if err := f.readLocal(a, inputs); err != nil {
 		return err
 	}
-	if o.chart.repo == "" && cmdutil.IsCatalogName(o.chart.ref) {
-		if err := o.findInCatalog(ctx, a); err != nil {
+	if f.repo == "" && cmdutil.IsCatalogName(f.ref) {
+		if err := f.findInCatalog(ctx, a); err != nil {
 			return err
 		}
 	}
-	_, err := o.chart.source()
+	_, err := f.source()
 	return err
 }
 
 // findInCatalog replaces a name from the catalog with the chart's location and exact version.
-func (o *addOptions) findInCatalog(ctx context.Context, a *cmdutil.App) error {
-	if err := o.check(); err != nil {
-		return err
-	}
+func (f *chartFlags) findInCatalog(ctx context.Context, a *cmdutil.App) error {
 	c, err := a.Connect(ctx)
 	if err != nil {
 		return err
 	}
-	got, err := c.CatalogChart(ctx, o.chart.ref, o.chart.version)
+	got, err := c.CatalogChart(ctx, f.ref, f.version)
 	if err != nil {
-		return catalogError(o.chart.ref, err)
+		return catalogError(f.ref, err)
 	}
 	found := &got.Doc
 	if found.Unavailable != "" {
 		return fault.New(fault.PlanBlocked, "%s", found.Unavailable)
 	}
-	o.chart.ref = found.Chart
-	o.chart.repo = found.Repo
-	o.chart.version = found.Version
+	f.ref = found.Chart
+	f.repo = found.Repo
+	f.version = found.Version
 	a.Err.Printf("using %s %s from %s\n", found.ID, found.Version, cmp.Or(found.Repo, found.Chart))
 	if found.Deprecated {
 		a.Err.Warnf("this chart is deprecated")
