@@ -14,8 +14,12 @@ const (
 	mainCluster = "clusters.postgresql.cnpg.io/main"
 )
 
-var databaseGuide = guide{page: "docs/services/databases.md", until: enableServices, exits: map[string]int{"delete postgres/main --dry-run": 1}, after: steps{
-	"addon add": leaves(mainService, ".status.usedBy[*]", "addon/miniflux"),
+// The demo has no Cluster to adopt, so that service stays Blocked.
+var databaseGuideExits = map[string]int{"delete postgres/main --dry-run": 1, "--adopt legacy": 1}
+
+var databaseGuide = guide{page: "docs/services/databases.md", until: enableServices, exits: databaseGuideExits, after: steps{
+	"--adopt legacy": leaves("postgresclusters/legacy", ".status.phase", "Blocked"),
+	"addon add":      leaves(mainService, ".status.usedBy[*]", "addon/miniflux"),
 	"service status": func(s *shell, _ string) {
 		s.checkServiceRows("zae service status postgres/main", 12)
 		s.write("manifests.yaml", s.localize(yamlBlock(s, "docs/services/databases.md", "PostgresCluster")))

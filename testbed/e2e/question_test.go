@@ -27,7 +27,7 @@ var askingCommands = []askingCommand{
 	{name: "missing input", command: "upgrade desk --clear-secret token", question: "(hidden)", yes: "my-token\r", no: ctrlC},
 	{name: "first add", command: "add CHART --mode shared --set-secret token=env:MINE", question: planQuestion, isNew: true},
 	{name: "second add", command: "add CHART --set-secret token=env:MINE", question: planQuestion},
-	{name: "editor", command: "values desk", question: planQuestion},
+	{name: "editor", command: "values desk --edit", question: planQuestion},
 	{name: "rollback", command: "rollback desk --revision 1 --keep-secrets", question: planQuestion},
 	{name: "secrets of a rollback", command: "rollback desk --revision 1", question: "Keep the current secrets", no: ctrlC},
 	{name: "install", command: "install desk", question: planQuestion, pending: true},
@@ -177,12 +177,12 @@ func TestQuestion_InstallsWhatWasConfirmed(t *testing.T) {
 	d.waitLive("1.0.0 theirs old-token")
 
 	// After a conflict, the hint repeats only the edit.
-	c = d.converse("values desk").confirm(func() { d.changeAsAdmin("other") })
+	c = d.converse("values desk --edit").confirm(func() { d.changeAsAdmin("other") })
 	c.expect("to apply only your changes: zae addon values desk --set")
 	c.expect("level=mine\r\n")
 	c.wantExit(1, 1)
 
-	d.converse("values desk --wait").confirm().wantExit(0, 1)
+	d.converse("values desk --edit --wait").confirm().wantExit(0, 1)
 	d.waitLive("1.0.0 mine old-token")
 
 	// The deployed version is pulled again. If its tag moves during the question, the new plan needs its own answer.

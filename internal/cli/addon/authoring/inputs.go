@@ -237,5 +237,5 @@ func printAddonInputs(a *cmdutil.App, v *planview.View) {
 		return
 	}
 	printInputs(a.Out, "VALUE", v.Inputs, v.State)
-	a.Err.Printf("to change them: zae addon values %s\n", v.Doc.Name)
+	a.Err.Printf("to change them: zae addon values %s --edit\n", v.Doc.Name)
 }
