@@ -1,9 +1,12 @@
 package cli
 
 import (
+	"io/fs"
 	"regexp"
 	"strings"
 	"testing"
+
+	"zaentrum.io/zae/catalog"
 )
 
 func TestHelp_PlatformFlagsComeLast(t *testing.T) {
@@ -44,6 +47,60 @@ func TestHelp_BeginsWithOneSentenceAndExamples(t *testing.T) {
 		}
 		if !cmd.HasParent() && !parts.MatchString(help.String()) {
 			t.Errorf("the root help omits a system, lint or a server:\n%s", help.String())
+		}
+	}
+}
+
+func helpOf(t *testing.T, words ...string) string {
+	t.Helper()
+	cmd, _, err := newRoot(testApp()).Find(words)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var help strings.Builder
+	cmd.SetOut(&help)
+	cmd.InitDefaultHelpFlag()
+	if err := cmd.Help(); err != nil {
+		t.Fatal(err)
+	}
+	return help.String()
+}
+
+func TestHelp_AddIsShort(t *testing.T) {
+	t.Parallel()
+	help := helpOf(t, "addon", "add")
+	if lines := strings.Count(help, "\n"); lines > 90 || !strings.Contains(help, "zae help access") {
+		t.Errorf("got %d lines, want at most 90 that name zae help access:\n%s", lines, help)
+	}
+	for flag := range strings.FieldsSeq(rareAccessFlags + " " + addressFlags) {
+		if strings.Contains(help, " --"+flag+" ") {
+			t.Errorf("the help of zae addon add lists --%s", flag)
+		}
+	}
+}
+
+func TestHelp_AccessTopicListsEveryAccessFlag(t *testing.T) {
+	t.Parallel()
+	help := helpOf(t, "access")
+	for flag := range strings.FieldsSeq(accessFlags) {
+		if !strings.Contains(help, "\n      --"+flag+" ") {
+			t.Errorf("zae help access does not list --%s:\n%s", flag, help)
+		}
+	}
+}
+
+// The demo's catalog has only the built-in charts.
+func TestHelp_AddExamplesNameABuiltinChartOrAnExampleHost(t *testing.T) {
+	t.Parallel()
+	add, _, err := Commands().Find([]string{"addon", "add"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	exampleHost := regexp.MustCompile(`://(ghcr\.io/example|[a-z.]+\.example\.org)\b`)
+	for _, example := range examplesOf(add) {
+		ref := strings.Fields(example)[3]
+		if _, err := fs.Stat(catalog.Charts, ref+"/Chart.yaml"); err != nil && !exampleHost.MatchString(example) {
+			t.Errorf("%s: the demo has no chart %s", example, ref)
 		}
 	}
 }

@@ -19,7 +19,7 @@ func TestServerURL_FollowsTheCommandTree(t *testing.T) {
 	t.Parallel()
 	p := printerWithURL()
 	withoutServer := []string{
-		"addon explain", "addon lint", "addon package", "addon push", "addon render", "capability scan", "completion", "context", "environment", "exit-codes",
+		"access", "addon explain", "addon lint", "addon package", "addon push", "addon render", "capability scan", "completion", "context", "environment", "exit-codes",
 		"extension", "help", "install", "registry", "serve-", "template", "uninstall", "version",
 	}
 	for _, cmd := range allCommands(t) {

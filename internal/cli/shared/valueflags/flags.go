@@ -36,7 +36,7 @@ type Flags struct {
 
 // RegisterPlain adds --values and the --set flags, for charts that have no secret inputs.
 func (g *Flags) RegisterPlain(flags *pflag.FlagSet) {
-	flags.StringArrayVarP(&g.values, "values", "f", nil, "read values from a YAML or JSON `FILE`, or - for stdin (repeatable; later files win)")
+	flags.StringArrayVarP(&g.values, "values", "f", nil, "read a YAML or JSON `FILE`, or - for stdin (repeatable; last wins)")
 	registerSettings(flags, &g.set)
 }
 
@@ -45,8 +45,8 @@ func (g *Flags) RegisterInputs(flags *pflag.FlagSet) {
 	g.RegisterPlain(flags)
 	g.takesSecrets = true
 	flags.StringArrayVar(&g.secrets, "set-secret", nil, "set the secret at `PATH`: prompt with hidden input, or use PATH"+SecretSources)
-	flags.StringArrayVar(&g.fileSecrets, "set-secret-file", nil, "read a secret from a file, without its final newline: `PATH=FILE`")
-	flags.StringArrayVar(&g.secretFiles, "secret-values", nil, "read secrets from a YAML or JSON `FILE`, or - for stdin (repeatable)")
+	flags.StringArrayVar(&g.fileSecrets, "set-secret-file", nil, "read a secret without its final newline: `PATH=FILE`")
+	flags.StringArrayVar(&g.secretFiles, "secret-values", nil, "read secrets from a YAML or JSON `FILE`, or - for stdin")
 }
 
 // RegisterUnset adds --unset. from names the values that it applies to.

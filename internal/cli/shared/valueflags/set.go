@@ -25,9 +25,9 @@ const (
 )
 
 var setFlags = map[string]struct{ form, example, usage string }{
-	flagSet:        {"PATH=VALUE", "worker.replicas=2", "in Helm's syntax or as JSON, typed by the chart's schema or default (overrides --values)"},
+	flagSet:        {"PATH=VALUE", "worker.replicas=2", "in Helm's syntax or as JSON (overrides --values)"},
 	flagSetString:  {"PATH=VALUE", "image.tag=2", "like --set, but always as a string"},
-	flagSetLiteral: {"PATH=VALUE", "'hosts=a,b'", "as a string, without interpreting commas, braces or backslashes"},
+	flagSetLiteral: {"PATH=VALUE", "'hosts=a,b'", "as a string; commas, braces and \\ are not special"},
 	flagSetJSON:    {"PATH=JSON", `'worker.labels={"a":"b"}'`, "without type conversion"},
 	flagSetFile:    {"PATH=FILE", "motd=motd.txt", "to use the content of a file, or - for stdin"},
 }
