@@ -143,7 +143,7 @@ func (s *shell) runOnTerminal(command string, columns uint16, exit int) string {
 var (
 	confirmPrompt = regexp.MustCompile(`\[(y/N|Y/n)\] $`)
 	namePrompt    = regexp.MustCompile(`Type "([^"]+)" to confirm: $`)
-	secretPrompt  = regexp.MustCompile(`(?i)(database[ .]url|SMTP ?password)[^\n]*: $`)
+	secretPrompt  = regexp.MustCompile(`(?i)(database[ .]url|Connection URL|SMTP ?password)[^\n]*: $`)
 	deviceCode    = regexp.MustCompile(`\b[A-Z0-9]{4}-[A-Z0-9]{4}\b`)
 )
 

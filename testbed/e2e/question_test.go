@@ -24,7 +24,7 @@ type askingCommand struct {
 
 var askingCommands = []askingCommand{
 	{name: "upgrade", command: "upgrade desk --set level=mine --set-secret token=env:MINE", question: planQuestion},
-	{name: "missing input", command: "upgrade desk --clear-secret token", question: "(hidden)", yes: "my-token\r", no: ctrlC},
+	{name: "missing input", command: "upgrade desk --clear-secret token", question: "  token:", yes: "my-token\r", no: ctrlC},
 	{name: "first add", command: "add CHART --mode shared --set-secret token=env:MINE", question: planQuestion, isNew: true},
 	{name: "second add", command: "add CHART --set-secret token=env:MINE", question: planQuestion},
 	{name: "editor", command: "values desk --edit", question: planQuestion},
@@ -165,7 +165,7 @@ func TestQuestion_InstallsWhatWasConfirmed(t *testing.T) {
 	// A range stays at the previewed version, and an answer replaces --clear-secret.
 	d.release("1.1.0")
 	c := d.converse("upgrade desk --version ^1 --clear-secret token --atomic")
-	c.expect("(hidden)")
+	c.expect("  token:")
 	c.press("my-token\r")
 	c.confirm(func() { d.release("1.2.0") }).wantExit(0, 1)
 	d.waitLive("1.1.0 theirs my-token")
@@ -205,7 +205,7 @@ func TestQuestion_InstallsWhatWasConfirmed(t *testing.T) {
 		}
 	}
 	c = d.converse("upgrade desk --clear-secret token --wait --chart " + local)
-	c.expect("(hidden)")
+	c.expect("  token:")
 	expire()
 	c.press("my-token\r")
 	c.confirm(expire).wantExit(0, 1)

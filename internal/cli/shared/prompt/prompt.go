@@ -27,7 +27,8 @@ type Prompter interface {
 type Question struct {
 	Label   string
 	Help    string
-	Secret  bool // hide the input
+	Path    string // of the input, if the question is about one
+	Secret  bool   // hide the input
 	Default string
 	// Validate is optional. If it fails, the question is repeated.
 	Validate func(text string) error
