@@ -40,6 +40,10 @@ With --kept, list the PVCs and values Secrets that removed addons left instead.`
   zae addon list --kept`,
 		Args: cmdutil.ExactArgs(),
 		RunE: cmdutil.RunE(func(ctx context.Context, _ []string) error {
+			if o.output == cmdutil.FormatWide {
+				o.output = cmdutil.FormatTable
+				o.details = true
+			}
 			if kept {
 				return runListKept(ctx, a, &o)
 			}
@@ -47,11 +51,11 @@ With --kept, list the PVCs and values Secrets that removed addons left instead.`
 		}),
 	}
 
-	o.output.Register(cmd.Flags())
+	o.output.RegisterWithWide(cmd.Flags())
 	cmd.Flags().BoolVar(&o.json, "json", false, "print a JSON array of addons, without the enclosing object of -o json")
 	cmd.Flags().BoolVarP(&o.watch, "watch", "w", false, "watch for changes")
 	cmd.Flags().BoolVar(&kept, "kept", false, "list the data and values that removed addons left")
-	cmd.Flags().BoolVar(&o.details, "details", false, "show every column on a terminal, as a piped list does")
+	cmd.Flags().BoolVar(&o.details, "details", false, "the same as -o wide, which shows every column on a terminal")
 	return cmd
 }
 
@@ -99,8 +103,13 @@ func printList(a *cmdutil.App, doc *apitype.Addons, details bool) {
 		dropped = shortenList(a.Out, &t, doc)
 	}
 	t.Print(a.Out)
-	if len(dropped) > 0 {
-		a.Err.Wrapped("", ui.Style(ui.Faint, "Not shown: "+strings.Join(dropped, ", ")+" (see --details)"))
+	noteDropped(a.Err, dropped, "-o wide")
+}
+
+// noteDropped names the columns that had no room, and what shows them.
+func noteDropped(p *ui.Printer, columns []string, see string) {
+	if len(columns) > 0 {
+		p.Wrapped("", ui.Style(ui.Faint, "Not shown: "+strings.Join(columns, ", ")+" (see "+see+")"))
 	}
 }
 

@@ -27,6 +27,9 @@ func (t *Table) DropEmptyColumns(p *Printer) {
 	t.DropColumns(empty...)
 }
 
+// Fits reports whether each row is one line of the terminal.
+func (t *Table) Fits(p *Printer) bool { return len(t.Lines(p)) == len(t.Rows) }
+
 // Fit cuts each row to one line of the terminal, and returns the headers of the columns that had no room.
 func (t *Table) Fit(p *Printer) (dropped []string) {
 	widths := t.Widths(p)
