@@ -41,6 +41,17 @@ func IsLocal(ref string) bool { return strings.HasPrefix(ref, LocalRepository+"/
 // IsInternal reports whether a reference names a chart that has no registry.
 func IsInternal(ref string) bool { return IsBuiltin(ref) || IsLocal(ref) }
 
+// DisplayOrigin returns "built-in" or "uploaded" for a chart without a registry, and otherwise its DisplayRef.
+func DisplayOrigin(ref string) string {
+	switch {
+	case IsBuiltin(ref):
+		return "built-in"
+	case IsLocal(ref):
+		return "uploaded"
+	}
+	return DisplayRef(ref)
+}
+
 // LocalSource returns the source under which an uploaded archive is installed.
 func LocalSource(a *Archive) (v1alpha1.ChartSource, error) {
 	if err := checkStorable(a.Bytes); err != nil {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 
+	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/cli/shared/cmdutil"
 	"zaentrum.io/zae/internal/cli/shared/ui"
 	"zaentrum.io/zae/internal/cli/shared/valueflags"
@@ -41,7 +42,11 @@ func (f *chartFlags) findInCatalog(ctx context.Context, a *cmdutil.App) error {
 	f.ref = found.Chart
 	f.repo = found.Repo
 	f.version = found.Version
-	a.Err.Printf("using %s %s from %s\n", found.ID, found.Version, cmp.Or(found.Repo, found.Chart))
+	if chart.IsBuiltin(found.Chart) {
+		a.Err.Printf("using the built-in chart %s %s\n", found.Name, found.Version)
+	} else {
+		a.Err.Printf("using %s %s from %s\n", found.ID, found.Version, cmp.Or(found.Repo, found.Chart))
+	}
 	if found.Deprecated {
 		a.Err.Warnf("this chart is deprecated")
 	}

@@ -152,7 +152,7 @@ func listTable(doc *apitype.Addons) ui.Table {
 		desired, deployed := listedVersions(addon)
 		from := addon.Address
 		if addon.Chart != nil {
-			from = chart.DisplayRef(addon.Chart.Ref)
+			from = chart.DisplayOrigin(addon.Chart.Ref)
 		}
 		registered := registeredText(addon.Registered, addon.RegistrationError)
 		if doc.Warning != "" {
