@@ -47,6 +47,12 @@ var commandHints = map[string]string{
 	"wait": "pass --wait to zae addon add, install, upgrade or rollback",
 }
 
+// rootHints are like commandHints, and apply only to the first word.
+var rootHints = map[string]string{
+	"api":    "to run the API server: zae serve-api; to list the addons' own commands: zae discover",
+	"config": "did you mean zae context?",
+}
+
 // OutOfScope reports whether name is a command of the platform's own CLI that zae does not provide.
 func OutOfScope(name string) bool { return name == "platform" || name == "setup" || name == "debug" }
 
@@ -67,6 +73,9 @@ func UnknownCommand(cmd *cobra.Command, name string) error {
 // CommandHint suggests the built-in command that name most likely means. It returns "" if none is similar.
 func CommandHint(cmd *cobra.Command, name string) string {
 	if hint := commandHints[name]; hint != "" {
+		return hint
+	}
+	if hint := rootHints[name]; hint != "" && !cmd.HasParent() {
 		return hint
 	}
 	near := SuggestCommand(cmd, name)
