@@ -10,6 +10,7 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"os"
 	"syscall"
 	"time"
 
@@ -150,7 +151,7 @@ func networkFault(req request, err error, timeout time.Duration) *fault.Fault {
 	case errors.Is(err, syscall.ECONNREFUSED):
 		what, hint = "cannot be reached: connection refused", hintReach
 	case errors.As(err, new(x509.UnknownAuthorityError)):
-		what, hint = "has a TLS certificate signed by an unknown authority", "add the CA to the system's trust store or, on Linux, set SSL_CERT_FILE"
+		what, hint = "has a TLS certificate signed by an unknown authority", UnknownAuthorityHint(os.Getenv)
 	case errors.As(err, new(x509.HostnameError)):
 		what, hint = "has a TLS certificate for a different host", "use a host name that the certificate lists; "+
 			"if only pods get this error, a wildcard DNS record may cover the node's search domain"
