@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -48,6 +47,12 @@ var commandHints = map[string]string{
 	"wait": "pass --wait to zae addon add, install, upgrade or rollback",
 }
 
+// rootHints are like commandHints, and apply only to the first word.
+var rootHints = map[string]string{
+	"api":    "to run the API server: zae serve-api; to list the addons' own commands: zae discover",
+	"config": "did you mean zae context?",
+}
+
 // OutOfScope reports whether name is a command of the platform's own CLI that zae does not provide.
 func OutOfScope(name string) bool { return name == "platform" || name == "setup" || name == "debug" }
 
@@ -68,6 +73,9 @@ func UnknownCommand(cmd *cobra.Command, name string) error {
 // CommandHint suggests the built-in command that name most likely means. It returns "" if none is similar.
 func CommandHint(cmd *cobra.Command, name string) string {
 	if hint := commandHints[name]; hint != "" {
+		return hint
+	}
+	if hint := rootHints[name]; hint != "" && !cmd.HasParent() {
 		return hint
 	}
 	near := SuggestCommand(cmd, name)
@@ -197,9 +205,6 @@ func CheckName(name string) error {
 // AddonArg requires the name of an existing addon as the only argument.
 func AddonArg(cmd *cobra.Command, args []string) error {
 	if err := ExactArgs("NAME")(cmd, args); err != nil {
-		if revision, invalid := strconv.ParseUint(strings.Join(args[min(1, len(args)):], " "), 10, 16); invalid == nil && cmd.Name() == "rollback" {
-			return fault.From(err).WithHint("to select a revision, pass --revision %d", revision)
-		}
 		return err
 	}
 	return CheckName(args[0])
