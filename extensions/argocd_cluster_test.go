@@ -147,6 +147,12 @@ func TestArgoCD_FailedTenantLosesRemovedMembers(t *testing.T) {
 
 	applyTenant("[]", "oat, spelt")
 	c.awaitProject("argo-a", "groups:[oat spelt admins]")
+
+	c.apply(`{apiVersion: tenancy.zaentrum.io/v1alpha1, kind: Tenant, spec: {accessControl: {owners: {users: [oat, rye]}}},
+  metadata: {name: argo-a, annotations: {argocd.zaentrum.io/enabled: "true", argocd.zaentrum.io/sync-window: "[]"}}}`)
+	c.await("zae-argocd-argo-a", "unknown annotation argocd.zaentrum.io/sync-window")
+	c.awaitProject("argo-a", "groups:[oat admins]")
+	c.await("zae-argocd-argo-b", "Ready")
 	expect(t, c.zaeExtension("uninstall argocd -y"), "exit 0")
 	c.awaitArgoTeardown()
 }

@@ -113,6 +113,8 @@ func TestArgoCD_InvalidTenantFailsAlone(t *testing.T) {
 		window(`"clusters": [1]`):                  "names or patterns",
 		window(`"clusters": []`):                   "must select",
 		window(`"cluster": []`):                    "unknown field",
+		set("sync-window", "[]"):                   "unknown annotation argocd.zaentrum.io/sync-window; use cluster-resource-blacklist,",
+		set("unknown", ""):                         "unknown annotation argocd.zaentrum.io/unknown",
 	} {
 		results := renderTree(t, r, input+tenant)
 		check(t, results[0].Err)
@@ -120,6 +122,39 @@ func TestArgoCD_InvalidTenantFailsAlone(t *testing.T) {
 			t.Errorf("want only the valid tenant's project with %s", tenant)
 		}
 		expect(t, []error{results[1].Err, results[2].Err}, want)
+	}
+}
+
+func TestArgoCD_UnknownAnnotation(t *testing.T) {
+	t.Parallel()
+	const shared = "annotationPrefix: example.org\n"
+	r := newRenderer(t)
+	for name, tc := range map[string]struct{ values, annotations, want string }{
+		"misspelled":         {"", `argocd.zaentrum.io/enabled: "true", argocd.zaentrum.io/sync-window: "[]"`, "fails"},
+		"not opted in":       {"", `argocd.zaentrum.io/sync-window: "[]"`, "has no child"},
+		"another prefix":     {"", `argocd.zaentrum.io/enabled: "true", argocd.zaentrum.io.example.org/owner: a`, "renders"},
+		"shared prefix":      {shared, `example.org/enabled: "true", example.org/owner: a`, "warns"},
+		"listed as foreign":  {shared + "foreignAnnotations: [owner]", `example.org/enabled: "true", example.org/owner: a`, "renders"},
+		"nothing is foreign": {shared + "foreignAnnotations: []", `example.org/enabled: "true", example.org/owner: a`, "fails"},
+	} {
+		tenant := fmt.Sprintf(`{apiVersion: tenantoperator.stakater.com/v1beta3, kind: Tenant,
+ metadata: {name: a, annotations: {%s}}, spec: {accessControl: {owners: {groups: [g]}}}}`, tc.annotations)
+		results := renderTree(t, r, argoChart(t, tc.values)+argoConfig("{privileged: {}}")+tenant)
+		check(t, results[0].Err)
+
+		got := "renders"
+		switch {
+		case len(results) == 1:
+			got = "has no child"
+		case results[1].Err != nil:
+			expect(t, results[1].Err, "unknown annotation")
+			got = "fails"
+		case strings.Contains(toJSON(t, results[0].Objects[0].Tree), "unknown annotation example.org/owner is ignored"):
+			got = "warns"
+		}
+		if got != tc.want {
+			t.Errorf("%s: the tenant %s, want that it %s", name, got, tc.want)
+		}
 	}
 }
 

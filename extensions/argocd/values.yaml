@@ -32,6 +32,9 @@ integrationConfig:
 
 # The prefix of the annotations on a Tenant.
 annotationPrefix: argocd.zaentrum.io
+# The names under that prefix that belong to other software. Any other unknown name fails its tenant.
+# With a prefix of your own, it only causes a warning until you set this list, even to [].
+# foreignAnnotations: [owner]
 
 argocd:
   namespace: argocd

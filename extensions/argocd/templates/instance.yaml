@@ -21,6 +21,10 @@ spec:
       value:
         mode: {{ .Values.scaffolding.mode }}
         annotationPrefix: {{ quote .Values.annotationPrefix }}
+        {{- /* Other software may share a custom prefix, so unknown names only cause a warning until the admin lists those. */}}
+        {{- if or (hasKey .Values "foreignAnnotations") (eq .Values.annotationPrefix "argocd.zaentrum.io") }}
+        foreignAnnotations: {{ .Values.foreignAnnotations | default list | toJson }}
+        {{- end }}
         namespaceLabel: {{ quote $tenants.namespaceLabel }}
         reservedNamespaces: {{ uniq $reserved | toJson }}
         defaults:
