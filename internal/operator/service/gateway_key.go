@@ -10,7 +10,9 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
@@ -41,6 +43,13 @@ func (p *pass) keepGatewayKey(ctx context.Context) (selector tree, _ error) {
 		s.Data = scope.SecretData{}
 	}
 
+	if len(inUse) == 0 && len(s.Data) == 0 {
+		s.Data, err = p.keysOfRestoreSource(ctx, p.Service.Spec.PostgresRef.Name)
+		if err != nil {
+			return nil, err
+		}
+	}
+
 	entry := saltKey
 	own := saltKey + "." + p.Service.Name
 	switch {
@@ -63,6 +72,50 @@ func (p *pass) keepGatewayKey(ctx context.Context) (selector tree, _ error) {
 		err = p.Live.Update(ctx, s)
 	}
 	return tree{"name": name, "key": entry}, err
+}
+
+// keysOfRestoreSource returns the gateway keys of the service that a database was restored from. If that service has none,
+// its rows may come from an earlier restore, whose source is checked next.
+func (p *pass) keysOfRestoreSource(ctx context.Context, database string) (scope.SecretData, error) {
+	visited := map[string]bool{}
+	for !visited[database] {
+		visited[database] = true
+		source, err := p.restoreSource(ctx, database)
+		if err != nil {
+			return nil, err
+		}
+		if source == "" {
+			break
+		}
+		keys, err := p.GetSecret(ctx, source+serviceplan.GatewayKeySuffix)
+		if err != nil {
+			return nil, err
+		}
+		if keys != nil && len(keys.Data[saltKey]) > 0 {
+			return keys.Data, nil
+		}
+		database = source
+	}
+	return scope.SecretData{}, nil
+}
+
+// restoreSource returns the name of the service from whose archive a database was restored, or "" if this namespace has
+// no record of it.
+func (p *pass) restoreSource(ctx context.Context, database string) (string, error) {
+	u := newObject(servicesv1.KindPostgres)
+	if err := p.Live.Get(ctx, client.ObjectKey{Namespace: p.Service.Namespace, Name: database}, u); err != nil {
+		return "", client.IgnoreNotFound(err)
+	}
+	postgres, err := servicesv1.FromUnstructured(u)
+	if err != nil {
+		return "", err
+	}
+	restored := postgres.Status.Restore
+	if restored == nil || restored.Archive == "" {
+		return "", nil
+	}
+	archive, err := p.backups().GetArchive(ctx, restored.Archive)
+	return archive.Spec.Service, err
 }
 
 // gatewayKeyInUse returns the key that the newest instance of the gateway encrypts with, if there is one, and the name

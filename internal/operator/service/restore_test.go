@@ -47,7 +47,44 @@ func TestRestore(t *testing.T) {
 	}
 }
 
+// restoreCopy restores a service with backups into a new one, which has backups too.
+func (f *fixture) restoreCopy(source, name string) {
+	f.Helper()
+	archive := f.service("postgres/" + source).Status.Backup.Archive
+	f.putArchive(archive, "")
+	f.waitField("PostgresArchive/"+archive, "spec.service", source)
+	ref := "postgres/" + name
+	f.create(ref, "spec: {"+backupSettings+", "+restoreFrom(archive)+"}")
+	f.wait(ref, "WaitingForSystemID")
+	f.must(f.fakeStatus("Cluster/"+name, "systemID: '77'"))
+	f.wait(ref, "Ready")
+}
+
 var restoreTests = map[string]func(*fixture){
+	"a gateway starts with the key of the source": func(f *fixture) {
+		keyOn := func(database string) string {
+			f.provision("gateway/"+database, "postgresRef: {name: "+database+"}")
+			return f.saltKeyOf(database + "-gateway")
+		}
+		f.provision("postgres/llm", backupSettings)
+		f.restoreCopy("llm", "early")
+		early := keyOn("early")
+		f.equal("length of the key if the source has none", 64, len(early))
+		key := keyOn("llm")
+
+		f.restoreCopy("llm", "copy")
+		f.restoreCopy("copy", "second")
+		f.checkExists(false, "Secret/copy-postgres-gateway-key")
+		f.equal("key after two restores", key, keyOn("second"))
+		f.update("postgres/copy", "restore: null", "Ready")
+		f.equal("key after a restore", key, keyOn("copy"))
+
+		f.remove("gateway/early")
+		f.equal("a key that existed", early, keyOn("early"))
+		f.restoreCopy("llm", "other")
+		f.update("gateway/early", "postgresRef: {name: other}", "Ready")
+		f.equal("key after a switch of the database", early, f.saltKeyOf("early-gateway"))
+	},
 	"needs only the bucket, and must reach the end of the archive": func(f *fixture) {
 		const shop, ref, cluster = "postgres/shop", "postgres/slow", "Cluster/slow"
 		f.provision(shop, backupSettings+`, managed: {storage: 5Gi, overrides: {postgresql: {parameters: {max_connections: "300", work_mem: 1GB}},
