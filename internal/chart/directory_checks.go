@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	yamlv3 "go.yaml.in/yaml/v3"
 	helmchart "helm.sh/helm/v3/pkg/chart"
 	"helm.sh/helm/v3/pkg/chartutil"
 	"sigs.k8s.io/yaml"
@@ -80,7 +79,7 @@ func checkAppVersion(metadata []byte, read string) error {
 	var written struct {
 		AppVersion string `yaml:"appVersion"`
 	}
-	isLossless := yamlv3.Unmarshal(metadata, &written) != nil || written.AppVersion == "" || written.AppVersion == read
+	isLossless := manifest.Unmarshal(metadata, &written) != nil || written.AppVersion == "" || written.AppVersion == read
 	if isLossless {
 		return nil
 	}

@@ -7,10 +7,9 @@ import (
 	"math"
 	"slices"
 
-	"go.yaml.in/yaml/v3"
-
 	"zaentrum.io/zae/internal/chart"
 	"zaentrum.io/zae/internal/fault"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/values"
 )
 
@@ -51,7 +50,7 @@ func decodeRecord(text []byte) (record, error) {
 		return record{}, err
 	}
 	var r record
-	if yaml.Unmarshal(text, &r) != nil {
+	if manifest.Unmarshal(text, &r) != nil {
 		return record{}, errors.New("a field is repeated or has the wrong type, such as a number in quotes")
 	}
 	if r.Version == "" {

@@ -170,6 +170,7 @@ func (y *yamlIndex[T]) parse(part []byte) (doc indexDocument, _ error) {
 
 // decode decodes a parsed text if its aliases are within the budget. lineOffset converts its lines to those of the index.
 func (y *yamlIndex[T]) decode(root *yaml.Node, lineOffset int) (doc indexDocument, _ error) {
+	manifest.IsolateRepeatedKeys(root)
 	if excess, ok := errors.AsType[*manifest.DecodeError](y.aliases.Spend(root)); ok {
 		return doc, refuse("use the chart's OCI reference or archive URL", "line %d of the index: %s", excess.Line+lineOffset, excess.Message)
 	}

@@ -6,9 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
-
 	"zaentrum.io/zae/internal/base/lazy"
+	"zaentrum.io/zae/internal/kube/manifest"
 )
 
 // subchart maps Helm's path for a subchart, which uses its name or alias, to its directory or archive in the chart.
@@ -28,7 +27,7 @@ var packedName = lazy.Regexp(`^(.+?)-v?[0-9]+\.[0-9]+\.[0-9]+.*\.tgz$`)
 // findSubcharts recursively lists the subcharts of the chart in dir, whose Helm path is helm.
 func findSubcharts(text map[string]string, helm, dir string) []subchart {
 	var own chartMetadata
-	_ = yaml.Unmarshal([]byte(text[path.Join(dir, ChartFile)]), &own) // already validated by the loader
+	_ = manifest.Unmarshal([]byte(text[path.Join(dir, ChartFile)]), &own) // already validated by the loader
 	var out []subchart
 	seen := map[string]bool{}
 	for file := range text {
@@ -50,7 +49,7 @@ func findSubcharts(text map[string]string, helm, dir string) []subchart {
 		}
 
 		var sub chartMetadata
-		_ = yaml.Unmarshal([]byte(text[path.Join(at, ChartFile)]), &sub)
+		_ = manifest.Unmarshal([]byte(text[path.Join(at, ChartFile)]), &sub)
 		for _, called := range own.namesOf(cmp.Or(sub.Name, name)) {
 			as := path.Join(helm, "charts", called)
 			out = append(out, subchart{as, at, false})
