@@ -2,7 +2,6 @@ package values
 
 import (
 	"encoding/json"
-	"fmt"
 	"strings"
 	"testing"
 	"unicode/utf8"
@@ -62,15 +61,5 @@ func TestOutline(t *testing.T) {
 	got := Outline(tree(t, `{a: {pw: c4n4ry, e: "", n: 7, b: true}, l: [c4n4ry, 1], m: {}, z: null}`))
 	if want := `{"a":{"b":false,"e":"","n":0,"pw":"x"},"l":["x",0],"m":{},"z":null}`; got != want {
 		t.Errorf("got %s, want %s", got, want)
-	}
-	wide := map[string]any{}
-	for i := range 5000 {
-		wide[fmt.Sprint("key", i)] = i
-	}
-	if got := Outline(map[string]any{"a": wide, "b": 1}); got != `{"a":{},"b":0}` || Outline(wide) != "" {
-		t.Errorf("the size limit was not applied: %.80s", got)
-	}
-	if got := Outline(map[string]any{"l": make([]any, maxOutline)}); got != `{"l":[null]}` {
-		t.Errorf("a list that does not fit was not cut to its first item: %.80s", got)
 	}
 }

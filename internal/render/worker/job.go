@@ -52,6 +52,17 @@ type Job struct {
 	LegacyPlatform map[string]any
 }
 
+// publicKeys returns the plain values, with an empty text at each target path. The keys of a document may be secret.
+func (j Job) publicKeys() map[string]any {
+	tree := values.CloneTree(j.Spec)
+	for _, from := range j.From {
+		if path, err := values.ParsePath(from.TargetPath); err == nil {
+			values.Set(tree, path, "")
+		}
+	}
+	return tree
+}
+
 // Result is the outcome of a Job.
 type Result struct {
 	// Checksum identifies the merged values.
@@ -74,6 +85,8 @@ type Result struct {
 	LeakedInputs []string
 	// IgnoredKeys are the paths of the keys in Job.Spec that seem to be mistyped, and do not affect the objects.
 	IgnoredKeys []string
+	// ValuesOutline replaces the chart's, if it is not empty. It has the defaults that the checks of these values need.
+	ValuesOutline string
 	// Notes are warnings about how the output was adjusted, such as a dropped duplicate env entry.
 	Notes render.Notes
 	// Taint is nil unless it was requested and there are secrets.
@@ -152,6 +165,7 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, cpu *budget) *Re
 		if twice && !j.ValidateOnly && !j.Trial && l.schemaErr == nil {
 			out.IgnoredKeys = l.findIgnoredKeysLeniently(ctx, in, cpu.halfway())
 		}
+		l.addOutline(j, out)
 		out.ValuesErrors = out.ValuesErrors.Sorted()
 		return out
 	}
@@ -166,6 +180,7 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, cpu *budget) *Re
 		in.Tape = l.objects(ctx, j, in, out, twice, cpu)
 		out.Notes = append(out.Notes, skipped.Limit(maxListed)...)
 		out.Notes = append(out.Notes, render.NotesOf(l.nextChangeNotes(j, in))...)
+		l.addOutline(j, out)
 		if twice && j.Taint && len(out.ValuesErrors) == 0 {
 			out.Taint = l.findTaint(ctx, in, out.Objects, l.secretsIn(j, merged), l.documentSecrets(j), cpu.halfway())
 		}

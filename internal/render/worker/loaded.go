@@ -20,7 +20,8 @@ type loaded struct {
 	schemaText []byte
 	schema     *inputs.Schema // nil when it cannot be used
 	schemaErr  error
-	defaults   func() map[string]any // includes subchart defaults
+	defaults   func() map[string]any       // includes subchart defaults
+	outline    func() values.FittedOutline // without regard to any values
 	// mayGenerateRSA is set if a template mentions genPrivateKey.
 	mayGenerateRSA bool
 
@@ -35,10 +36,11 @@ func load(a *chart.Archive) (*loaded, error) {
 	}
 	l := &loaded{chart: c, schemaText: render.Schema(c), defaults: sync.OnceValue(func() map[string]any { return render.Defaults(c) })}
 	l.digest = a.Digest
+	l.outline = sync.OnceValue(func() values.FittedOutline { return l.fitOutline(nil) })
 	l.mayGenerateRSA = slices.ContainsFunc(render.Sources(c), func(s render.Source) bool { return strings.Contains(s.Text, "genPrivateKey") })
 	l.schema, l.schemaErr = inputs.Parse(l.schemaText)
 	if !bytes.Equal(l.schemaText, c.Schema) || !render.OnlyDraft07(c) {
-		l.legacy = &loaded{chart: c, digest: l.digest, schemaText: c.Schema, defaults: l.defaults, current: l}
+		l.legacy = &loaded{chart: c, digest: l.digest, schemaText: c.Schema, defaults: l.defaults, outline: l.outline, current: l}
 		l.legacy.schema, l.legacy.schemaErr = inputs.ParseDraft07(c.Schema)
 	}
 	return l, nil

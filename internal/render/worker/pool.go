@@ -147,7 +147,8 @@ func (p *Pool) Inspect(ctx context.Context, a *chart.Archive) (*Chart, error) {
 	return r.Chart, nil
 }
 
-// InspectWithDefaults is like Inspect, but also sets InputDefaults, which can be large and are not cached.
+// InspectWithDefaults is like Inspect, but also sets InputDefaults and the complete ValuesOutline, which can be large and
+// are not cached.
 func (p *Pool) InspectWithDefaults(ctx context.Context, a *chart.Archive) (*Chart, error) {
 	r, err := p.inspect(ctx, a, &request{Digest: a.Digest, Defaults: true})
 	if err != nil {
@@ -155,6 +156,7 @@ func (p *Pool) InspectWithDefaults(ctx context.Context, a *chart.Archive) (*Char
 	}
 	described := *r.Chart
 	described.InputDefaults = r.Defaults
+	described.ValuesOutline = r.Outline
 	return &described, nil
 }
 

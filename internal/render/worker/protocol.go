@@ -20,7 +20,7 @@ type request struct {
 	// Job is an encoded Job; nil when the chart is only inspected.
 	Job   []byte
 	Twice bool
-	// Defaults requests the defaults of the inputs when the chart is inspected.
+	// Defaults requests the defaults of the inputs and the complete outline when the chart is inspected.
 	Defaults bool
 	// Lint, if set, is a directory to run helm lint on instead of rendering.
 	Lint string
@@ -42,8 +42,9 @@ type response struct {
 	Chart  *Chart
 	Result *Result
 	Lint   *lintResult
-	// Defaults is separate from Chart, which is cached.
+	// Defaults and Outline are separate from Chart, which is cached.
 	Defaults map[string]any
+	Outline  string
 	// Draws is part of a TemplateResult.
 	Draws *Draws
 }

@@ -135,6 +135,7 @@ func (s *server) do(q *request, cpu *budget) *response {
 		r := &response{Chart: l.describe()}
 		if q.Defaults {
 			r.Defaults = l.inputDefaults()
+			r.Outline = values.Outline(l.outlined())
 		}
 		return r
 	}

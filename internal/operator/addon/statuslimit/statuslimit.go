@@ -56,6 +56,9 @@ func Shrink(s *v1alpha1.ZaentrumAddonStatus, room int) bool {
 	}
 	if p := s.Plan; p != nil {
 		p.Chart.Annotations = ownAnnotations(p.Chart.Annotations)
+		if p.ValuesOutline != "" {
+			plan.Warn(p, "the status is too large for the chart's defaults, so wrong types and mistyped keys may go unnoticed")
+		}
 		p.ValuesOutline = ""
 		for i := range p.Inputs {
 			p.Inputs[i].ChartValue = ""

@@ -244,4 +244,7 @@ func TestLimitStatus_DropsOutlineBeforeSchema(t *testing.T) {
 	if statuslimit.Shrink(&v1alpha1.ZaentrumAddonStatus{Plan: p}, statuslimit.MaxBytes) || p.ValuesOutline != "" || p.ValuesSchema == "" {
 		t.Errorf("kept %d bytes of outline and %d of schema", len(p.ValuesOutline), len(p.ValuesSchema))
 	}
+	if len(p.Warnings) != 1 || !strings.Contains(p.Warnings[0], "may go unnoticed") {
+		t.Errorf("got the warnings %q, want one about the checks that are skipped", p.Warnings)
+	}
 }
