@@ -3660,7 +3660,7 @@ components:
             $ref: '#/components/schemas/Finding'
           type: array
         ignoredKeys:
-          description: IgnoredKeys are the paths of up to ten keys in spec.values
+          description: IgnoredKeys are the paths of up to ten keys or target paths
             that seem to be mistyped, and do not affect the rendered objects.
           items:
             type: string

@@ -16,7 +16,7 @@ type Plan struct {
 	// +optional
 	ValuesOutline string `json:"valuesOutline,omitempty"`
 
-	// IgnoredKeys are the paths of up to ten keys in spec.values that seem to be mistyped, and do not affect the rendered objects.
+	// IgnoredKeys are the paths of up to ten keys or target paths that seem to be mistyped, and do not affect the rendered objects.
 	//
 	// +optional
 	// +listType=atomic

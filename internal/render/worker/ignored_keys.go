@@ -18,10 +18,10 @@ import (
 // maxSuspects limits the keys that are examined, since each can take a render.
 const maxSuspects = 10
 
-// findIgnoredKeys returns the paths of the suspect keys in the plain values without which the chart renders the same
+// findIgnoredKeys returns the paths of the suspect keys of a job without which the chart renders the same
 // objects. It stops when the process's CPU time passes the deadline (until).
-func (l *loaded) findIgnoredKeys(ctx context.Context, in render.Input, objects manifest.Set, until time.Duration) []string {
-	return ignoredAmong(l.suspects(in), in, until, func(without render.Input) bool {
+func (l *loaded) findIgnoredKeys(ctx context.Context, j Job, in render.Input, objects manifest.Set, until time.Duration) []string {
+	return ignoredAmong(l.suspects(j, in), in, until, func(without render.Input) bool {
 		rendered, errs := render.Render(ctx, without)
 		return len(errs) == 0 && reflect.DeepEqual(rendered, objects)
 	})
@@ -29,8 +29,8 @@ func (l *loaded) findIgnoredKeys(ctx context.Context, in render.Input, objects m
 
 // findIgnoredKeysLeniently is findIgnoredKeys for values that the chart rejects, as when an input is missing. Otherwise, a
 // mistyped key would be stored with the blocked plan, and accepted from then on.
-func (l *loaded) findIgnoredKeysLeniently(ctx context.Context, in render.Input, until time.Duration) []string {
-	suspects := l.suspects(in)
+func (l *loaded) findIgnoredKeysLeniently(ctx context.Context, j Job, in render.Input, until time.Duration) []string {
+	suspects := l.suspects(j, in)
 	if len(suspects) == 0 || cpuTime() > until {
 		return nil
 	}
@@ -67,12 +67,22 @@ func (l *loaded) withMissingText(merged map[string]any) map[string]any {
 	return merged
 }
 
-// suspects returns the suspect keys in the plain values that only a render can clear.
-func (l *loaded) suspects(in render.Input) []valuecheck.Suspect {
-	if len(in.PlainValues) == 0 {
+// suspects returns the suspect keys of a job that only a render can clear.
+func (l *loaded) suspects(j Job, in render.Input) []valuecheck.Suspect {
+	keys := j.publicKeys()
+	if len(keys) == 0 {
 		return nil
 	}
-	suspects := valuecheck.Suspects(in.PlainValues, l.defaults(), l.schema)
+	// A key beside the similar one is more often deliberate, so it must not displace the others.
+	var alone, beside []valuecheck.Suspect
+	for _, s := range valuecheck.Suspects(keys, l.defaults(), l.schema) {
+		if s.BesideMeant {
+			beside = append(beside, s)
+		} else {
+			alone = append(alone, s)
+		}
+	}
+	suspects := slices.Concat(alone, beside)
 	return slices.DeleteFunc(suspects[:min(len(suspects), maxSuspects)], func(s valuecheck.Suspect) bool {
 		// If no template names the similar key either, the map is free-form, and only its section may be disabled.
 		return l.names(s.Key, in.Values) || !l.names(s.Meant[0], in.Values)

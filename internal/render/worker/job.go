@@ -83,7 +83,8 @@ type Result struct {
 	Leaks []string
 	// LeakedInputs are the paths of the inputs among them.
 	LeakedInputs []string
-	// IgnoredKeys are the paths of the keys in Job.Spec that seem to be mistyped, and do not affect the objects.
+	// IgnoredKeys are the paths of the keys in Job.Spec and in target paths that seem to be mistyped, and do not affect
+	// the objects.
 	IgnoredKeys []string
 	// ValuesOutline replaces the chart's, if it is not empty. It has the defaults that the checks of these values need.
 	ValuesOutline string
@@ -163,7 +164,7 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, cpu *budget) *Re
 	out.ValuesErrors = l.validate(j, in)
 	if len(out.ValuesErrors) > 0 || j.ValidateOnly {
 		if twice && !j.ValidateOnly && !j.Trial && l.schemaErr == nil {
-			out.IgnoredKeys = l.findIgnoredKeysLeniently(ctx, in, cpu.halfway())
+			out.IgnoredKeys = l.findIgnoredKeysLeniently(ctx, j, in, cpu.halfway())
 		}
 		l.addOutline(j, out)
 		out.ValuesErrors = out.ValuesErrors.Sorted()
@@ -185,9 +186,9 @@ func (l *loaded) render(ctx context.Context, j Job, twice bool, cpu *budget) *Re
 			out.Taint = l.findTaint(ctx, in, out.Objects, l.secretsIn(j, merged), l.documentSecrets(j), cpu.halfway())
 		}
 		if twice && len(out.ValuesErrors) == 0 {
-			out.IgnoredKeys = l.findIgnoredKeys(ctx, in, out.Objects, cpu.halfway())
+			out.IgnoredKeys = l.findIgnoredKeys(ctx, j, in, out.Objects, cpu.halfway())
 		} else if twice {
-			out.IgnoredKeys = l.findIgnoredKeysLeniently(ctx, in, cpu.halfway())
+			out.IgnoredKeys = l.findIgnoredKeysLeniently(ctx, j, in, cpu.halfway())
 		}
 	}
 

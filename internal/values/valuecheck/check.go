@@ -7,6 +7,7 @@ package valuecheck
 import (
 	"reflect"
 	"slices"
+	"strings"
 
 	"zaentrum.io/zae/internal/values"
 	"zaentrum.io/zae/internal/values/inputs"
@@ -24,6 +25,8 @@ type Input struct {
 	Indexes []values.IndexedPath
 	// Stored holds the addon's current values. A key that has no effect is accepted if it repeats them.
 	Stored map[string]any
+	// StoredSecrets are the dotted paths of the addon's current secret inputs, which are accepted likewise.
+	StoredSecrets []string
 }
 
 // Problem is a value that must be refused. It never quotes the value.
@@ -47,8 +50,37 @@ func Check(in Input, schema *inputs.Schema, ignoredKeys []string) []Problem {
 	)
 }
 
-func (in Input) isStored(keys []string) bool {
-	stored, found := values.Get(in.Stored, keys)
-	passed, _ := values.Get(in.Values, keys)
-	return found && reflect.DeepEqual(stored, passed)
+// passed returns the values with an empty text for each secret input.
+func (in Input) passed() map[string]any {
+	passed := values.CloneTree(in.Values)
+	for _, path := range in.Secrets {
+		values.Set(passed, path, "")
+	}
+	return passed
+}
+
+// current returns the addon's values in the form of passed.
+func (in Input) current() map[string]any {
+	current := values.CloneTree(in.Stored)
+	for _, path := range in.StoredSecrets {
+		values.Set(current, strings.Split(path, "."), "")
+	}
+	return current
+}
+
+// repeats reports whether the value at a path would change nothing if it were merged into the current values.
+func repeats(passed, current map[string]any, path []string) bool {
+	stored, found := values.Get(current, path)
+	value, _ := values.Get(passed, path)
+	tree, isMap := value.(map[string]any)
+	storedTree, isStoredMap := stored.(map[string]any)
+	if !isMap || !isStoredMap {
+		return found && reflect.DeepEqual(stored, value)
+	}
+	for key := range tree {
+		if !repeats(tree, storedTree, []string{key}) {
+			return false
+		}
+	}
+	return true
 }

@@ -185,7 +185,7 @@ func TestSuspects(t *testing.T) {
 		"annotations: {example.org: a}": "",
 		"storage.unknown: true":         "",
 		"storage: {side: a}":            "",
-		"{images: [], image: {}}":       "",
+		"{images: [], image: {}}":       "image",
 		".storage: {}":                  "",
 		"BRANCH: a":                     "",
 		"unrelated: a":                  "",
@@ -209,6 +209,40 @@ func TestCheck_RefusesOnlyNewIgnoredKeys(t *testing.T) {
 	in.Stored = decode(t, "storag: {size: 2Gi}")
 	if got := paths(Check(in, schema, []string{"storag"})); got != "" {
 		t.Errorf("got problems at %q for a stored key", got)
+	}
+}
+
+func TestCheck_MistypedKeyBesideTheRightOne(t *testing.T) {
+	schema := describe(t, "", decode(t, "{worker: {replicas: 1, level: a}, smtpPassword: ''}"))
+	stored := decode(t, "worker: {replicas: 2, level: b}")
+	typo := [][]string{{"smptPassword"}}
+	for name, tc := range map[string]struct {
+		in   Input
+		want string
+	}{
+		"a file":                     {Input{Values: decode(t, "worker: {replcas: 3}"), Stored: stored}, "worker.replcas"},
+		"merged with stored values":  {Input{Values: decode(t, "worker: {replcas: 3, replicas: 2, level: b}"), Stored: stored}, "worker.replcas"},
+		"beside a part of them":      {Input{Values: decode(t, "{wroker: {level: c}, worker: {level: b}}"), Stored: stored}, "wroker"},
+		"a file that sets both keys": {Input{Values: decode(t, "worker: {replcas: 3, replicas: 4}"), Stored: stored}, ""},
+		"a secret":                   {Input{Secrets: typo, StoredSecrets: []string{"smtpPassword"}}, "smptPassword"},
+		"beside the right secret":    {Input{Values: decode(t, "smptPassword: a"), Secrets: [][]string{{"smtpPassword"}}}, "smptPassword"},
+		"a secret that is stored":    {Input{Secrets: typo, StoredSecrets: []string{"smptPassword"}}, ""},
+	} {
+		if got := paths(Check(tc.in, schema, []string{"worker.replcas", "wroker", "smptPassword"})); got != tc.want {
+			t.Errorf("%s: got problems at %q, want %q", name, got, tc.want)
+		}
+		if got := paths(Check(tc.in, schema, []string{"other"})); got != "" {
+			t.Errorf("%s: got problems at %q, although the key changes the render", name, got)
+		}
+	}
+}
+
+func TestRetype_DropsEmptySecrets(t *testing.T) {
+	schema := describe(t, `{"properties": {"seed": {"type": "string", "writeOnly": true}, "name": {"type": "string"}}}`, nil)
+	for file, want := range map[string]string{`{seed: "", name: ""}`: `name: ""`, "seed: a": "seed: a"} {
+		if diff := cmp.Diff(decode(t, want), fileInput(t, file, schema).Values); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", file, diff)
+		}
 	}
 }
 

@@ -18,10 +18,15 @@ type Suspect struct {
 	Key    string
 	// Meant is the similar key or, for a key with dots, the nested keys.
 	Meant []string
+	// BesideMeant is set if the tree also has the similar key.
+	BesideMeant bool
 }
 
 // Path returns the path of the suspect key.
 func (s Suspect) Path() values.IndexedPath { return values.PathOf(s.Parent).Child(s.Key) }
+
+// meantPath returns the path that the author probably meant.
+func (s Suspect) meantPath() []string { return slices.Concat(s.Parent, s.Meant) }
 
 // MinTypoLength is the length of the shortest key to correct. In a shorter one, a typo makes a different word, such as
 // host for port.
@@ -62,8 +67,9 @@ func (f suspectFinder) find(tree map[string]any, parent []string) (found []Suspe
 	}
 	for _, key := range slices.Sorted(maps.Keys(tree)) {
 		if _, isKnown := slices.BinarySearch(known, key); !isKnown {
-			if meant := f.meant(parent, key, known, tree); meant != nil {
-				found = append(found, Suspect{parent, key, meant})
+			if meant := f.meant(parent, key, known); meant != nil {
+				_, hasMeant := tree[meant[0]]
+				found = append(found, Suspect{Parent: parent, Key: key, Meant: meant, BesideMeant: hasMeant && len(meant) == 1})
 			}
 		} else if below, isMap := tree[key].(map[string]any); isMap {
 			found = append(found, f.find(below, append(slices.Clip(parent), key))...)
@@ -72,8 +78,8 @@ func (f suspectFinder) find(tree map[string]any, parent []string) (found []Suspe
 	return found
 }
 
-// meant returns what the author of an unknown key probably meant, or nil. siblings is the map that has the key.
-func (f suspectFinder) meant(parent []string, key string, known []string, siblings map[string]any) []string {
+// meant returns what the author of an unknown key probably meant, or nil.
+func (f suspectFinder) meant(parent []string, key string, known []string) []string {
 	if nested := strings.Split(key, "."); len(nested) > 1 && f.hasNested(parent, nested) {
 		return nested
 	}
@@ -84,7 +90,7 @@ func (f suspectFinder) meant(parent []string, key string, known []string, siblin
 		return nil
 	}
 	near := display.Nearest(key, known)
-	if _, isAlsoSet := siblings[near]; near == "" || isAlsoSet {
+	if near == "" {
 		return nil
 	}
 	isUndeclared := f.schema.PathKind(append(slices.Clip(parent), key)) == inputs.PathUndeclared
@@ -109,7 +115,14 @@ func (f suspectFinder) hasNested(parent, nested []string) bool {
 func (in Input) HasSuspects(schema *inputs.Schema) bool { return len(in.suspects(schema)) > 0 }
 
 func (in Input) suspects(schema *inputs.Schema) []Suspect {
-	return slices.DeleteFunc(Suspects(in.Values, schema.Outline(), schema), func(s Suspect) bool { return in.isStored(s.Path().Keys()) })
+	passed := in.passed()
+	current := in.current()
+	return slices.DeleteFunc(Suspects(passed, schema.Outline(), schema), func(s Suspect) bool {
+		// An author who sets both keys knows the right one. A request of the page also repeats the stored values.
+		_, hasMeant := values.Get(in.Values, s.meantPath())
+		setsBoth := s.BesideMeant && hasMeant && !repeats(in.Values, in.Stored, s.meantPath())
+		return setsBoth || repeats(passed, current, s.Path().Keys())
+	})
 }
 
 // mistypedKeys finds the suspect keys that the chart ignores.
@@ -124,7 +137,7 @@ func (in Input) mistypedKeys(schema *inputs.Schema, ignoredKeys []string) (probl
 		problem := Problem{
 			Path:    s.Path(),
 			Message: s.Path().String() + " is not a key of the chart, and has no effect",
-			Hint:    "did you mean " + values.PathOf(slices.Concat(s.Parent, s.Meant)).String() + "?",
+			Hint:    "did you mean " + values.PathOf(s.meantPath()).String() + "?",
 		}
 		if depth := len(s.Meant); depth > 1 {
 			problem.Message = values.JoinPath(s.Path().Keys()) + " is written as one key with dots, and has no effect"

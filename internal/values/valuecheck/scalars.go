@@ -58,7 +58,8 @@ func (s scalar) problem(predicate, hint string) *Problem {
 }
 
 // Retype returns a copy of a file's values in which a number is its text if the chart expects a string, and the text true
-// or false is a boolean if the chart's default is one. Strings that are the same in unchanged stay strings.
+// or false is a boolean if the chart's default is one. Empty secrets are left out. Strings that are the same in unchanged
+// stay as they are.
 func Retype(tree, written, unchanged map[string]any, schema *inputs.Schema) map[string]any {
 	if schema == nil {
 		return values.CloneTree(tree)
@@ -69,7 +70,21 @@ func Retype(tree, written, unchanged map[string]any, schema *inputs.Schema) map[
 		}
 		return s.retype(schema)
 	}).(map[string]any)
+	dropEmptySecrets(out, unchanged, schema)
 	return out
+}
+
+// dropEmptySecrets removes the placeholders that a Helm values file has for its secrets.
+func dropEmptySecrets(tree, unchanged map[string]any, schema *inputs.Schema) {
+	for _, in := range schema.Inputs() {
+		if !in.Secret || in.Unaddressable {
+			continue
+		}
+		path := strings.Split(in.Path, ".")
+		if values.At[any](tree, path...) == "" && values.At[any](unchanged, path...) != "" {
+			values.Delete(tree, path)
+		}
+	}
 }
 
 func (s scalar) retype(schema *inputs.Schema) any {

@@ -22,10 +22,7 @@ func (in Input) unprefixedKeys(schema *inputs.Schema) (problems []Problem) {
 		return inDefaults || kind == inputs.PathInput || kind == inputs.PathGroup
 	}
 
-	passed := values.CloneTree(in.Values)
-	for _, path := range in.Secrets {
-		values.Set(passed, path, "")
-	}
+	passed := in.passed()
 	skipped := map[string]bool{"global": true, "tags": true} // Helm reads both at the top level
 	for _, path := range values.LeafPaths(passed) {
 		first := path[0]
@@ -34,7 +31,7 @@ func (in Input) unprefixedKeys(schema *inputs.Schema) (problems []Problem) {
 			continue
 		}
 		prefixed := slices.Concat([]string{wrapped}, path)
-		if _, isAlsoPrefixed := values.Get(passed, prefixed); isAlsoPrefixed || in.isStored(path) {
+		if _, isAlsoPrefixed := values.Get(passed, prefixed); isAlsoPrefixed || repeats(in.Values, in.Stored, path) {
 			continue
 		}
 		skipped[first] = true

@@ -51,11 +51,12 @@ func (g *Values) HasSuspects(schema *inputs.Schema) bool { return g.input().HasS
 
 func (g *Values) input() valuecheck.Input {
 	return valuecheck.Input{
-		Values:  g.Merged,
-		Written: g.written,
-		Secrets: slices.Concat(g.secretKeys("--set-secret"), g.secretKeys("--secret-ref"), g.secretKeys("--bind")),
-		Indexes: g.indexes,
-		Stored:  overlay(g.Current, g.stored),
+		Values:        g.Merged,
+		Written:       g.written,
+		Secrets:       slices.Concat(g.secretKeys("--set-secret"), g.secretKeys("--secret-ref"), g.secretKeys("--bind")),
+		Indexes:       g.indexes,
+		Stored:        overlay(g.Current, g.stored),
+		StoredSecrets: g.CurrentSecrets,
 	}
 }
 

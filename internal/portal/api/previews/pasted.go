@@ -69,7 +69,7 @@ func (h *Handlers) pastedInput(ctx context.Context, in apitype.PreviewRequest) (
 		plain = *in.Patch.Values
 		secrets = in.Patch.SecretValues
 		refs = in.Patch.SecretRefs
-		passed.Stored, err = h.storedValues(ctx, in.Name)
+		passed, err = h.storedInput(ctx, in.Name)
 		if err != nil {
 			return passed, nil, err
 		}
@@ -86,14 +86,24 @@ func (h *Handlers) pastedInput(ctx context.Context, in apitype.PreviewRequest) (
 	return passed, secrets, err
 }
 
-func (h *Handlers) storedValues(ctx context.Context, name string) (map[string]any, error) {
+// storedInput returns an input that has only what an addon stores.
+func (h *Handlers) storedInput(ctx context.Context, name string) (in valuecheck.Input, _ error) {
 	stored, err := h.Cluster.Get(ctx, name)
-	if err != nil || stored.Addon.Spec.Values == nil {
-		return nil, err
+	if err != nil {
+		return in, err
 	}
-	decoded, err := values.DecodeJSON(stored.Addon.Spec.Values.Raw)
-	tree, _ := decoded.(map[string]any)
-	return tree, err
+	spec := stored.Addon.Spec
+	for _, source := range spec.ValuesFrom {
+		if source.TargetPath != "" {
+			in.StoredSecrets = append(in.StoredSecrets, source.TargetPath)
+		}
+	}
+	if spec.Values == nil {
+		return in, nil
+	}
+	decoded, err := values.DecodeJSON(spec.Values.Raw)
+	in.Stored, _ = decoded.(map[string]any)
+	return in, err
 }
 
 // withValues returns a copy of a create or patch request with other plain values.
