@@ -37,11 +37,28 @@ func Distance(a, b string) int {
 
 // Nearest returns the closest candidate within two edits of word, or "".
 func Nearest(word string, candidates []string) string {
+	lower := strings.ToLower(word)
 	best, bestAt := "", 3
 	for _, c := range candidates {
-		if d := Distance(strings.ToLower(word), strings.ToLower(c)); d < bestAt && d < max(len(c), len(word)) {
+		if d := Distance(lower, strings.ToLower(c)); d < bestAt && d < max(len(c), len(word)) {
 			best, bestAt = c, d
 		}
 	}
 	return best
+}
+
+// maxComparisons allows 100 searches among 3,000 candidates.
+const maxComparisons = 300_000
+
+// SuggestionBudget limits the search for suggestions, which compares each word with every candidate. The zero value is
+// ready to use.
+type SuggestionBudget struct{ spent int }
+
+// Take returns the candidates for one more search, or none if earlier searches have used up the budget.
+func (b *SuggestionBudget) Take(candidates []string) []string {
+	if b.spent >= maxComparisons {
+		return nil
+	}
+	b.spent += len(candidates)
+	return candidates
 }

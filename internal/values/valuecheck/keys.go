@@ -50,17 +50,18 @@ func Suspects(tree, defaults map[string]any, schema *inputs.Schema) []Suspect {
 type suspectFinder struct {
 	defaults, declared map[string]any
 	schema             *inputs.Schema
+	budget             display.SuggestionBudget
 }
 
 // keysAt returns the keys that the chart has in the map at a path.
-func (f suspectFinder) keysAt(path []string) []string {
+func (f *suspectFinder) keysAt(path []string) []string {
 	keys := slices.Collect(maps.Keys(values.At[map[string]any](f.defaults, path...)))
 	keys = slices.AppendSeq(keys, maps.Keys(values.At[map[string]any](f.declared, path...)))
 	slices.Sort(keys)
 	return slices.DeleteFunc(keys, func(key string) bool { return key == v1alpha1.PlatformKey })
 }
 
-func (f suspectFinder) find(tree map[string]any, parent []string) (found []Suspect) {
+func (f *suspectFinder) find(tree map[string]any, parent []string) (found []Suspect) {
 	known := f.keysAt(parent)
 	if len(known) == 0 { // a placeholder such as podAnnotations: {}
 		return nil
@@ -79,7 +80,7 @@ func (f suspectFinder) find(tree map[string]any, parent []string) (found []Suspe
 }
 
 // meant returns what the author of an unknown key probably meant, or nil.
-func (f suspectFinder) meant(parent []string, key string, known []string) []string {
+func (f *suspectFinder) meant(parent []string, key string, known []string) []string {
 	if nested := strings.Split(key, "."); len(nested) > 1 && f.hasNested(parent, nested) {
 		return nested
 	}
@@ -89,7 +90,7 @@ func (f suspectFinder) meant(parent []string, key string, known []string) []stri
 	if holdsAnchor || isVariable {
 		return nil
 	}
-	near := display.Nearest(key, known)
+	near := display.Nearest(key, f.budget.Take(known))
 	if near == "" {
 		return nil
 	}
@@ -101,11 +102,15 @@ func (f suspectFinder) meant(parent []string, key string, known []string) []stri
 }
 
 // hasNested reports whether the chart has a path, or an empty placeholder that contains it.
-func (f suspectFinder) hasNested(parent, nested []string) bool {
+func (f *suspectFinder) hasNested(parent, nested []string) bool {
 	for i, key := range nested {
-		known := f.keysAt(slices.Concat(parent, nested[:i]))
-		if !slices.Contains(known, key) {
-			return i > 0 && len(known) == 0
+		path := slices.Concat(parent, nested[:i])
+		defaults := values.At[map[string]any](f.defaults, path...)
+		declared := values.At[map[string]any](f.declared, path...)
+		_, hasDefault := defaults[key]
+		_, isDeclared := declared[key]
+		if key == v1alpha1.PlatformKey || (!hasDefault && !isDeclared) {
+			return i > 0 && len(defaults)+len(declared) == 0
 		}
 	}
 	return true
