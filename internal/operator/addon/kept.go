@@ -23,13 +23,13 @@ import (
 // listKept answers a preview with spec.listKept. The operator does this because the API server may not read Secrets.
 func (r *reconciler) listKept(ctx context.Context, namespace string) (v1alpha1.PreviewStatus, error) {
 	status := v1alpha1.PreviewStatus{Phase: v1alpha1.PhasePlanned}
-	addons := addonReader{live: r.live, read: map[client.ObjectKey]*v1alpha1.ZaentrumAddon{}}
+	snapshot := resources.NewSnapshot(r.live, r.client, namespace)
 	candidates, err := r.listKeptCandidates(ctx, namespace)
 	if err != nil {
 		return status, err
 	}
 	for i := range candidates {
-		object, err := r.describeKept(ctx, addons, &candidates[i])
+		object, err := r.describeKept(ctx, snapshot, &candidates[i])
 		if err != nil {
 			return status, err
 		}
@@ -38,7 +38,7 @@ func (r *reconciler) listKept(ctx context.Context, namespace string) (v1alpha1.P
 		}
 	}
 	slices.SortStableFunc(status.Kept, func(a, b v1alpha1.KeptObject) int { return cmp.Compare(a.Addon, b.Addon) })
-	err = r.addRecorded(ctx, addons, namespace, status.Kept)
+	err = addRecorded(ctx, snapshot, namespace, status.Kept)
 	return status, err
 }
 
@@ -76,34 +76,23 @@ func (r *reconciler) listKeptCandidates(ctx context.Context, namespace string) (
 	return found, nil
 }
 
-// addonReader reads each addon from the API server only once, however many objects it has.
-type addonReader struct {
-	live client.Reader
-	read map[client.ObjectKey]*v1alpha1.ZaentrumAddon
-}
-
-// get returns an addon without a UID if it does not exist.
-func (r addonReader) get(ctx context.Context, key client.ObjectKey) (*v1alpha1.ZaentrumAddon, error) {
-	if addon, ok := r.read[key]; ok {
-		return addon, nil
-	}
+// addonOrName returns an addon with only a name if it does not exist.
+func addonOrName(ctx context.Context, from client.Reader, key client.ObjectKey) (*v1alpha1.ZaentrumAddon, error) {
 	addon := &v1alpha1.ZaentrumAddon{}
-	if err := r.live.Get(ctx, key, addon); apierrors.IsNotFound(err) {
-		addon = &v1alpha1.ZaentrumAddon{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}}
-	} else if err != nil {
-		return nil, err
+	err := from.Get(ctx, key, addon)
+	if apierrors.IsNotFound(err) {
+		return &v1alpha1.ZaentrumAddon{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}}, nil
 	}
-	r.read[key] = addon
-	return addon, nil
+	return addon, err
 }
 
 // addRecorded adds what their addons' records know to kept objects, which are sorted by addon.
-func (r *reconciler) addRecorded(ctx context.Context, addons addonReader, namespace string, objects []v1alpha1.KeptObject) (err error) {
+func addRecorded(ctx context.Context, snapshot client.Reader, namespace string, objects []v1alpha1.KeptObject) (err error) {
 	var recorded v1alpha1.KeptObject
 	for i := range objects {
 		object := &objects[i]
 		if i == 0 || objects[i-1].Addon != object.Addon {
-			recorded, err = r.describeRecord(ctx, addons, client.ObjectKey{Namespace: namespace, Name: object.Addon})
+			recorded, err = describeRecord(ctx, snapshot, client.ObjectKey{Namespace: namespace, Name: object.Addon})
 			if err != nil {
 				return err
 			}
@@ -117,8 +106,8 @@ func (r *reconciler) addRecorded(ctx context.Context, addons addonReader, namesp
 }
 
 // describeRecord returns the fields that all kept objects of an addon share.
-func (r *reconciler) describeRecord(ctx context.Context, addons addonReader, addon client.ObjectKey) (out v1alpha1.KeptObject, _ error) {
-	record, err := kept.Find(ctx, r.live, addon)
+func describeRecord(ctx context.Context, snapshot client.Reader, addon client.ObjectKey) (out v1alpha1.KeptObject, _ error) {
+	record, err := kept.Find(ctx, snapshot, addon)
 	_, invalid := errors.AsType[*kept.InvalidError](err) // the next plan reports that
 	if err != nil && !invalid {
 		return out, err
@@ -137,25 +126,25 @@ func (r *reconciler) describeRecord(ctx context.Context, addons addonReader, add
 		out.Version = record.Revision.Version
 	}
 
-	current, err := addons.get(ctx, addon)
+	current, err := addonOrName(ctx, snapshot, addon)
 	if err != nil {
 		return out, err
 	}
 	if current.UID != "" {
 		return out, nil
 	}
-	out.OnlySecrets, err = record.OnlySecretsRemain(ctx, r.live, addon)
+	out.OnlySecrets, err = record.OnlySecretsRemain(ctx, snapshot, addon)
 	return out, err
 }
 
 // describeKept returns nil unless a removed addon left the object, and no addon uses it again.
-func (r *reconciler) describeKept(ctx context.Context, addons addonReader, u *unstructured.Unstructured) (*v1alpha1.KeptObject, error) {
+func (r *reconciler) describeKept(ctx context.Context, snapshot client.Reader, u *unstructured.Unstructured) (*v1alpha1.KeptObject, error) {
 	key := client.ObjectKey{Namespace: u.GetNamespace(), Name: u.GetLabels()[v1alpha1.LabelAddon]}
 	if key.Name == "" || u.GetDeletionTimestamp() != nil {
 		return nil, nil
 	}
 
-	a, err := addons.get(ctx, key)
+	a, err := addonOrName(ctx, snapshot, key)
 	if err != nil {
 		return nil, err
 	}
@@ -179,7 +168,7 @@ func (r *reconciler) describeKept(ctx context.Context, addons addonReader, u *un
 
 	var keptFor []string
 	if resources.IsHeldByRecord(u) && !resources.IsKept(u) {
-		keptFor, err = kept.DatastoreNames(ctx, r.live, key)
+		keptFor, err = kept.DatastoreNames(ctx, snapshot, key)
 		if err != nil {
 			return nil, err
 		}

@@ -2,6 +2,7 @@ package addon
 
 import (
 	"context"
+	"fmt"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -47,26 +48,72 @@ func TestListKept_NamesTheChart(t *testing.T) {
 	}
 }
 
-func TestListKept_ReadsEachAddonOnce(t *testing.T) {
-	const claims = 5
-	builder := withKeptClaims(claims)
-	reads := 0
-	builder.WithInterceptorFuncs(interceptor.Funcs{
-		Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, into client.Object, opts ...client.GetOption) error {
-			if _, isAddon := into.(*v1alpha1.ZaentrumAddon); isAddon {
-				reads++
-			}
-			return c.Get(ctx, key, into, opts...)
-		},
-	})
-	cluster := builder.Build()
-	r := &reconciler{planner: &planner{environment: environment{live: cluster}, client: cluster}}
-
-	status, err := r.listKept(t.Context(), "zaentrum")
-	if err != nil {
-		t.Fatal(err)
+// keptName returns the PVCs and the record that a removed addon left.
+func keptName(name, chart string) []client.Object {
+	labels := map[string]string{v1alpha1.LabelAddon: name, v1alpha1.LabelManagedBy: v1alpha1.ManagedBy}
+	record := `{"formatVersion":1,"updatedAt":"2026-01-02T03:04:05Z","addonUID":"1","services":["postgres/db"],"revision":{"chartName":"` + chart + `","version":"1.2.0","valuesLeftOut":true}}`
+	objects := []client.Object{&corev1.ConfigMap{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "zaentrum", Name: v1alpha1.RecordName(name), Labels: labels},
+		Data:       map[string]string{"record.json": record},
+	}}
+	for _, suffix := range []string{"-a", "-b"} {
+		objects = append(objects, &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{
+			Namespace:   "zaentrum",
+			Name:        name + suffix,
+			Labels:      labels,
+			Annotations: map[string]string{v1alpha1.AnnotationOwner: v1alpha1.OwnerKept},
+		}})
 	}
-	if len(status.Kept) != claims || reads != 1 {
-		t.Errorf("listed %d objects with %d reads of their addon, want %d with one read", len(status.Kept), reads, claims)
+	return objects
+}
+
+func TestListKept_SendsTheSameRequestsForAnyNumberOfNames(t *testing.T) {
+	requestsFor := func(names int) (requests int) {
+		builder := withKeptClaims(0)
+		for i := range names {
+			builder.WithObjects(keptName(fmt.Sprint("notes", i), "memos")...)
+		}
+		cache := builder.Build()
+		live := interceptor.NewClient(cache, interceptor.Funcs{
+			Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, into client.Object, opts ...client.GetOption) error {
+				requests++
+				return c.Get(ctx, key, into, opts...)
+			},
+			List: func(ctx context.Context, c client.WithWatch, into client.ObjectList, opts ...client.ListOption) error {
+				requests++
+				return c.List(ctx, into, opts...)
+			},
+		})
+		r := &reconciler{planner: &planner{environment: environment{live: live}, client: cache}}
+
+		status, err := r.listKept(t.Context(), "zaentrum")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if len(status.Kept) != 2*names || status.Kept[0].ChartName != "memos" {
+			t.Errorf("listed %+v, want %d objects of the chart memos", status.Kept, 2*names)
+		}
+		return requests
+	}
+	if one, many := requestsFor(1), requestsFor(20); many != one {
+		t.Errorf("sent %d requests for one name, and %d for 20", one, many)
+	}
+}
+
+func TestListKept_IgnoresAnOutdatedCache(t *testing.T) {
+	current := keptName("notes", "memos")
+	current[0].SetResourceVersion("2")
+	live := withKeptClaims(0).WithObjects(current...).Build()
+	for name, cached := range map[string][]client.Object{"an older record": keptName("notes", "older"), "no record": nil} {
+		cache := withKeptClaims(0).WithObjects(cached...).Build()
+		r := &reconciler{planner: &planner{environment: environment{live: live}, client: cache}}
+
+		status, err := r.listKept(t.Context(), "zaentrum")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if len(status.Kept) != 2 || status.Kept[0].ChartName != "memos" {
+			t.Errorf("with %s in the cache: listed %+v, want two objects of the chart memos", name, status.Kept)
+		}
 	}
 }
