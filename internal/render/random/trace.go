@@ -109,17 +109,61 @@ func (t *trace) hasFixedName(field Field) bool {
 	return inFirst && inOther
 }
 
-// findInfluences returns the influence of each call that has one, and adds the others to t.idle.
+// baseline is what stays the same if a render is repeated with the same results.
+type baseline struct {
+	unstable sets.Set[Field]
+	public   sets.Set[string]
+}
+
+// changedFields returns the stable fields that differ from those of the traced render.
+func (b baseline) changedFields(t *trace, changed *rendering) (fields []Field) {
+	for field, value := range t.first.fields {
+		if t.hasFixedName(field) && !b.unstable.Has(field) && changed.fields[field] != value {
+			fields = append(fields, field)
+		}
+	}
+	return fields
+}
+
+// lostPublic returns the stable strings outside Secret data that a render lacks.
+func (b baseline) lostPublic(changed *rendering) sets.Set[string] {
+	return b.public.Difference(publicStrings(changed.objects))
+}
+
+// findInfluences returns the influence of each call that has one, in order, and adds the others to t.idle.
 func (k *Keeper) findInfluences(ctx context.Context, t *trace) (found []influence, errs values.Errors) {
 	first := t.first
 	same, unstable, errs := k.findUnstable(ctx, first.fields, first.draws())
 	if len(errs) > 0 {
 		return nil, errs
 	}
+	base := baseline{unstable: unstable, public: publicStrings(first.objects).Intersection(publicStrings(same.objects))}
 
-	repeatable := publicStrings(first.objects).Intersection(publicStrings(same.objects))
-	t.varied = k.varyJointly(ctx, t)
-	pending := t.batches()
+	byCall := k.findSeparate(ctx, t, base)
+	if len(byCall) == 0 {
+		byCall = map[render.CallID]influence{}
+		t.varied = k.varyJointly(ctx, t)
+	}
+	remaining := slices.DeleteFunc(slices.Clone(first.calls), func(c render.Call) bool { return len(byCall[c.ID].tokens) > 0 })
+	others, errs := k.varyInBatches(ctx, t, base, remaining)
+	if len(errs) > 0 {
+		return nil, errs
+	}
+	for _, in := range others {
+		byCall[in.call.ID] = in
+	}
+
+	for _, call := range first.calls {
+		if in, hasInfluence := byCall[call.ID]; hasInfluence {
+			found = append(found, in)
+		}
+	}
+	return found, nil
+}
+
+// varyInBatches is findInfluences for some calls. It varies a call alone only if its batch has an influence.
+func (k *Keeper) varyInBatches(ctx context.Context, t *trace, base baseline, calls []render.Call) (found []influence, _ values.Errors) {
+	pending := t.batches(calls)
 	for len(pending) > 0 {
 		batch := pending[0]
 		pending = pending[1:]
@@ -127,16 +171,14 @@ func (k *Keeper) findInfluences(ctx context.Context, t *trace) (found []influenc
 		if len(errs) > 0 {
 			return nil, errs
 		}
-		if reflect.DeepEqual(first.objects, changed.objects) {
+		if reflect.DeepEqual(t.first.objects, changed.objects) {
 			t.idle = append(t.idle, batch...)
 			continue
 		}
 
 		tokens := map[Field][]int{}
-		for field, value := range first.fields {
-			if t.hasFixedName(field) && !unstable.Has(field) && changed.fields[field] != value {
-				tokens[field] = changedTokens(tokensOf(value), tokensOf(changed.fields[field]))
-			}
+		for _, field := range base.changedFields(t, changed) {
+			tokens[field] = changedTokens(tokensOf(t.first.fields[field]), tokensOf(changed.fields[field]))
 		}
 
 		if len(batch) > 1 && (len(tokens) > 0 || !isLoop(batch)) {
@@ -144,7 +186,7 @@ func (k *Keeper) findInfluences(ctx context.Context, t *trace) (found []influenc
 			continue
 		}
 
-		public := repeatable.Difference(publicStrings(changed.objects))
+		public := base.lostPublic(changed)
 		for _, call := range batch {
 			found = append(found, influence{call, tokens, public})
 		}
@@ -153,9 +195,9 @@ func (k *Keeper) findInfluences(ctx context.Context, t *trace) (found []influenc
 	return found, nil
 }
 
-// batches divides the calls. A batch saves nothing if each of its calls has already been varied.
-func (t *trace) batches() (batches [][]render.Call) {
-	for batch := range slices.Chunk(t.first.calls, batchSize) {
+// batches divides calls. A batch saves nothing if each of its calls has already been varied.
+func (t *trace) batches(calls []render.Call) (batches [][]render.Call) {
+	for batch := range slices.Chunk(calls, batchSize) {
 		if slices.ContainsFunc(batch, func(c render.Call) bool { return t.varied[c.ID] == nil }) {
 			batches = append(batches, batch)
 		} else {
