@@ -6,6 +6,7 @@
 package apply
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"slices"
@@ -86,13 +87,20 @@ type Cluster struct {
 	// ShowMessages adds the API server's message to the refusal of any object but a Secret. Set it only if no object
 	// holds a secret value.
 	ShowMessages bool
+	// History, if set, replaces the Cluster's own. A caller whose options change can then create a Cluster for each call.
+	History *History
 
-	owners sync.Map // types.UID to *ownerState
-	queued sync.Map // types.UID to time.Time; see MarkQueued
+	ownHistory History
+	queued     sync.Map // types.UID to time.Time; see MarkQueued
 
 	objectLists sharedResults[string, []*ForeignObject]        // by namespace and kind
 	podLists    sharedResults[string, []Pod]                   // by namespace
 	summaries   sharedResults[lastwrite.Write, *ForeignObject] // by object version
+}
+
+// History holds each owner's last writes and accepted dry runs. The zero value is empty.
+type History struct {
+	owners sync.Map // types.UID to *ownerState
 }
 
 // ownerState is kept between calls for one owner.
@@ -117,14 +125,16 @@ func (w write) response() *unstructured.Unstructured {
 	return &unstructured.Unstructured{Object: decode(w.object)}
 }
 
+func (c *Cluster) history() *History { return cmp.Or(c.History, &c.ownHistory) }
+
 func (c *Cluster) state(owner types.UID) *ownerState {
-	s, _ := c.owners.LoadOrStore(owner, &ownerState{})
+	s, _ := c.history().owners.LoadOrStore(owner, &ownerState{})
 	return s.(*ownerState)
 }
 
 // Forget drops all state for a deleted owner.
 func (c *Cluster) Forget(owner types.UID) {
-	c.owners.Delete(owner)
+	c.history().owners.Delete(owner)
 	c.queued.Delete(owner)
 }
 
