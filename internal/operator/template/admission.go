@@ -40,7 +40,7 @@ func (r *reconciler) admit(ctx context.Context, req admission.Request) admission
 	if problem == "" {
 		return admission.Allowed("")
 	}
-	if namespace := before.GetNamespace(); namespace != "" && r.namespaceDeleted(ctx, namespace) {
+	if namespace := before.GetNamespace(); namespace != "" && namespaceDeleted(ctx, r.live, namespace) {
 		return admission.Allowed("")
 	}
 	owner := before.GetAnnotations()[templatesv1.AnnotationOwner]

@@ -12,6 +12,7 @@ import (
 
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
 )
 
@@ -20,48 +21,48 @@ import (
 // therefore owns one empty ControllerRevision, the cascade marker. An orphaning deletion leaves the marker without an
 // owner; any other deletes it.
 
-func (p *pass) cascadeMarker() *appsv1.ControllerRevision {
-	return &appsv1.ControllerRevision{ObjectMeta: metav1.ObjectMeta{Namespace: p.instance.Namespace, Name: Name + "-" + string(p.instance.UID)}}
+func (s *instanceStore) cascadeMarker() *appsv1.ControllerRevision {
+	return &appsv1.ControllerRevision{ObjectMeta: metav1.ObjectMeta{Namespace: s.instance.Namespace, Name: Name + "-" + string(s.instance.UID)}}
 }
 
-func (p *pass) createCascadeMarker(ctx context.Context, scopes inventory) error {
-	if p.checkpoint.CascadeMarker {
+func (s *instanceStore) createCascadeMarker(ctx context.Context, scopes inventory, objects []manifest.Set) error {
+	if s.checkpoint.CascadeMarker {
 		return nil
 	}
 	dataKind := slices.ContainsFunc(scopes.UnsortedList(), func(s scope) bool { return s.owned && (s.id().IsData() || s.kind == instanceKind) })
-	dataObject := p.observed != nil && (slices.ContainsFunc(p.desired, template.MayHoldData) || slices.ContainsFunc(p.observed.Owned, template.MayHoldData))
+	dataObject := slices.ContainsFunc(objects, func(set manifest.Set) bool { return slices.ContainsFunc(set, template.MayHoldData) })
 	if !dataKind && !dataObject {
 		return nil
 	}
-	marker := p.cascadeMarker()
+	marker := s.cascadeMarker()
 	marker.Data = runtime.RawExtension{Raw: []byte("{}")}
 	marker.OwnerReferences = []metav1.OwnerReference{{
 		APIVersion: templatesv1.GroupVersion.String(),
 		Kind:       templatesv1.KindTemplateInstance,
-		Name:       p.instance.Name,
-		UID:        p.instance.UID,
+		Name:       s.instance.Name,
+		UID:        s.instance.UID,
 	}}
-	err := client.IgnoreAlreadyExists(p.client.Create(ctx, marker))
+	err := client.IgnoreAlreadyExists(s.client.Create(ctx, marker))
 	if apierrors.IsForbidden(err) { // the role of an earlier version lacks this permission; the runtime reports that
 		return nil
 	}
 	if err != nil {
 		return apply.RequestError(err, "create the cascade marker")
 	}
-	p.checkpoint.CascadeMarker = true
+	s.checkpoint.CascadeMarker = true
 	return nil
 }
 
 // deletedAsOrphan reports whether the instance was deleted with the propagation policy Orphan.
-func (p *pass) deletedAsOrphan(ctx context.Context) (bool, error) {
-	if slices.Contains(p.instance.Finalizers, metav1.FinalizerOrphanDependents) {
+func (s *instanceStore) deletedAsOrphan(ctx context.Context) (bool, error) {
+	if slices.Contains(s.instance.Finalizers, metav1.FinalizerOrphanDependents) {
 		return true, nil
 	}
-	if !p.checkpoint.CascadeMarker {
+	if !s.checkpoint.CascadeMarker {
 		return false, nil
 	}
-	marker := p.cascadeMarker()
-	err := p.live.Get(ctx, client.ObjectKeyFromObject(marker), marker)
+	marker := s.cascadeMarker()
+	err := s.live.Get(ctx, client.ObjectKeyFromObject(marker), marker)
 	if apierrors.IsNotFound(err) {
 		return false, nil
 	}
@@ -71,11 +72,11 @@ func (p *pass) deletedAsOrphan(ctx context.Context) (bool, error) {
 	return len(marker.OwnerReferences) == 0, nil
 }
 
-func (p *pass) deleteCascadeMarker(ctx context.Context) error {
-	if !p.checkpoint.CascadeMarker {
+func (s *instanceStore) deleteCascadeMarker(ctx context.Context) error {
+	if !s.checkpoint.CascadeMarker {
 		return nil
 	}
-	if err := client.IgnoreNotFound(p.client.Delete(ctx, p.cascadeMarker())); err != nil {
+	if err := client.IgnoreNotFound(s.client.Delete(ctx, s.cascadeMarker())); err != nil {
 		return apply.RequestError(err, "delete the cascade marker")
 	}
 	return nil

@@ -24,8 +24,8 @@ type familyState struct {
 }
 
 // takeCensus reads all instances. It omits the child that the instance with the UID self failed to write.
-func (r *reconciler) takeCensus(ctx context.Context, self types.UID, except sets.Set[types.UID]) (census, error) {
-	view, instances, err := r.snapshotView(ctx)
+func (c instanceCache) takeCensus(ctx context.Context, self types.UID, except sets.Set[types.UID]) (census, error) {
+	view, instances, err := c.snapshotView(ctx)
 	if err != nil {
 		return nil, err
 	}

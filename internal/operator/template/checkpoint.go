@@ -7,13 +7,15 @@ import (
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 	controllerevent "sigs.k8s.io/controller-runtime/pkg/event"
 
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
-	"zaentrum.io/zae/internal/kube/lastwrite"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/template"
 )
 
 // maxCheckpointNamespaces keeps the checkpoint below the size limit for annotations. Only the status lists any further
@@ -21,49 +23,63 @@ import (
 const maxCheckpointNamespaces = 2000
 
 // saveCheckpoint stores what a teardown needs in the instance's metadata, and adds the finalizer. It sends no request
-// if both are up to date.
-func (p *pass) saveCheckpoint(ctx context.Context, scopes inventory) error {
-	if err := p.createCascadeMarker(ctx, scopes); err != nil {
+// if both are up to date. objects are the desired and the live ones, if they are known.
+func (s *instanceStore) saveCheckpoint(ctx context.Context, scopes inventory, objects ...manifest.Set) error {
+	if err := s.createCascadeMarker(ctx, scopes, objects); err != nil {
 		return err
 	}
-	p.checkpoint.Kinds = statusKinds(scopes)
-	for i, kind := range p.checkpoint.Kinds {
-		p.checkpoint.Kinds[i].Namespaces = first(kind.Namespaces, maxCheckpointNamespaces)
+	s.checkpoint.Kinds = statusKinds(scopes)
+	for i, kind := range s.checkpoint.Kinds {
+		s.checkpoint.Kinds[i].Namespaces = first(kind.Namespaces, maxCheckpointNamespaces)
 	}
-	p.checkpoint.SavedKeysIn = first(p.keys.namespaces(), maxCheckpointNamespaces)
-	return p.writeCheckpoint(ctx)
+	s.checkpoint.SavedKeysIn = first(s.savedKeyNamespaces(), maxCheckpointNamespaces)
+	return s.writeCheckpoint(ctx)
 }
 
 // writeCheckpoint is the part of saveCheckpoint that also works during a teardown, when no finalizer can be added.
-func (p *pass) writeCheckpoint(ctx context.Context) error {
-	p.checkpoint.DataLeftIn = p.listLeftData()
-	text, err := json.Marshal(p.checkpoint)
+func (s *instanceStore) writeCheckpoint(ctx context.Context) error {
+	s.checkpoint.DataLeftIn = s.listLeftData()
+	text, err := json.Marshal(s.checkpoint)
 	if err != nil {
 		return err
 	}
-	if p.instance.Annotations[templatesv1.AnnotationCheckpoint] == string(text) && slices.Contains(p.instance.Finalizers, finalizerTeardown) {
+	if s.instance.Annotations[templatesv1.AnnotationCheckpoint] == string(text) && slices.Contains(s.instance.Finalizers, finalizerTeardown) {
 		return nil
 	}
-	updated := p.instance.DeepCopy()
+	updated := s.instance.DeepCopy()
 	metav1.SetMetaDataAnnotation(&updated.ObjectMeta, templatesv1.AnnotationCheckpoint, string(text))
 	if updated.DeletionTimestamp == nil {
 		controllerutil.AddFinalizer(updated, finalizerTeardown)
 	}
-	if err := p.client.Patch(ctx, updated, operator.OptimisticPatch(p.instance)); err != nil {
+	if err := s.client.Patch(ctx, updated, operator.OptimisticPatch(s.instance)); err != nil {
 		return patchError(err, "the checkpoint")
 	}
-	p.instance = updated
-	p.state.lastWrite = lastwrite.Of(updated)
+	s.noteWritten(updated)
 	return nil
 }
 
-// rememberApplied keeps an instance with sync: once from applying again if its status is lost.
-func (p *pass) rememberApplied(ctx context.Context, scopes inventory) error {
-	p.checkpoint.AppliedOnce = nil
-	if p.template.Spec.Sync == templatesv1.SyncOnce && p.status.Applied {
-		p.checkpoint.AppliedOnce = new(p.status.Objects)
+// savedKeyNamespaces returns those in which a root instance and its descendants are known to have saved keys. A crash just
+// after a key was saved can lose an entry.
+func (s *instanceStore) savedKeyNamespaces() []string {
+	return sets.List(s.savedIn.get(s.instance.Key()).Insert(s.checkpoint.SavedKeysIn...))
+}
+
+// listLeftData returns the value of Checkpoint.DataLeftIn.
+func (s *instanceStore) listLeftData() []string {
+	namespaces := s.dataLeftIn.get(s.instance.Key()).Insert(s.checkpoint.DataLeftIn...)
+	if len(namespaces) > maxLeftNamespaces || namespaces.Has(template.AnyNamespace) {
+		return []string{template.AnyNamespace}
 	}
-	return p.saveCheckpoint(ctx, scopes)
+	return sets.List(namespaces)
+}
+
+// rememberApplied keeps an instance with sync: once from applying again if its status is lost.
+func (s *instanceStore) rememberApplied(ctx context.Context, mode templatesv1.SyncMode, scopes inventory) error {
+	s.checkpoint.AppliedOnce = nil
+	if mode == templatesv1.SyncOnce && s.status.Applied {
+		s.checkpoint.AppliedOnce = new(s.status.Objects)
+	}
+	return s.saveCheckpoint(ctx, scopes)
 }
 
 // restoreStatus recovers what a pass cannot compute again, in case the status was lost.
@@ -73,7 +89,7 @@ func (p *pass) restoreStatus() {
 		p.state.dataBrake.DeepCopyInto(&p.status.DataBrake)
 		p.state.childBrake.DeepCopyInto(&p.status.ChildBrake)
 	}
-	if objects := p.checkpoint.AppliedOnce; objects != nil && !p.status.Applied {
+	if objects := p.store.checkpoint.AppliedOnce; objects != nil && !p.status.Applied {
 		p.status.Applied = true
 		p.status.Objects = *objects
 	}

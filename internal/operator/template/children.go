@@ -4,9 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
-
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/apply/object"
@@ -18,14 +15,13 @@ import (
 const delayPerObject = 5 * time.Millisecond
 
 // watchChildren schedules a pass when the status of a child changes.
-func (p *pass) watchChildren(s scope) {
-	queue := p.queue
-	key := p.instance.Key()
-	request := reconcile.Request{NamespacedName: client.ObjectKeyFromObject(p.instance)}
-	delay := coalesceDelay + time.Duration(len(p.ids))*delayPerObject
-	_, _ = p.state.subscriber.subscribe(topic{s, key}, func(e *event) bool { // the read that follows reports the error
+func (ob *observer) watchChildren(desired *render, s scope) {
+	schedule := ob.schedule // the filter outlives the pass
+	key := ob.instance.Key()
+	delay := coalesceDelay + time.Duration(len(desired.ids))*delayPerObject
+	_, _ = ob.subscriber.subscribe(topic{s, key}, func(e *event) bool { // the read that follows reports the error
 		if e.statusOnly && e.owner == key {
-			queue.AddAfter(request, delay)
+			schedule.requeue(delay)
 		}
 		return false
 	})
@@ -33,7 +29,7 @@ func (p *pass) watchChildren(s scope) {
 
 // reportChildren adds Stalled or Reconciling to a Ready instance if a child has that condition, because GitOps tools
 // see only the parent.
-func (p *pass) reportChildren(live manifest.Set) {
+func (s *statusReport) reportChildren(live manifest.Set) {
 	var stalled []string
 	pending := false
 	for _, o := range live {
@@ -53,8 +49,8 @@ func (p *pass) reportChildren(live manifest.Set) {
 	}
 	slices.Sort(stalled)
 	if len(stalled) > 0 {
-		p.addCondition(templatesv1.ConditionStalled, true, "ChildStalled").Message = "child instances need attention: " + fault.JoinFirst(stalled)
+		s.addCondition(templatesv1.ConditionStalled, true, "ChildStalled").Message = "child instances need attention: " + fault.JoinFirst(stalled)
 	} else if pending {
-		p.addCondition(templatesv1.ConditionReconciling, true, "WaitingForChildren").Message = "waiting for child instances"
+		s.addCondition(templatesv1.ConditionReconciling, true, "WaitingForChildren").Message = "waiting for child instances"
 	}
 }

@@ -1,5 +1,3 @@
-// Package template is the controller for Template and TemplateInstance resources. It feeds the renderer from shared
-// watches, applies the result, and serves the admission webhook for strict sync. Start reading at Reconcile.
 package template
 
 import (
@@ -122,6 +120,7 @@ func (c templateController) Setup(ctx context.Context, s *operator.Shard) (wait 
 
 	r := &reconciler{Options: c.Options, shard: s, client: mgr.GetClient(), live: mgr.GetAPIReader()}
 	r.results = newResults(r.wake)
+	r.instances = instanceCache{client: r.client, results: r.results}
 	if r.watches, err = newWatches(ctx, mgr); err != nil {
 		return nil, err
 	}
@@ -171,15 +170,8 @@ func (r *reconciler) register(mgr ctrl.Manager) error {
 	return errors.Join(instances.Complete(r), templates.Complete(reconcile.Func(r.protectTemplate)))
 }
 
-// instances lists cached instances, which must not be modified.
-func (r *reconciler) instances(ctx context.Context, opts ...client.ListOption) ([]templatesv1.TemplateInstance, error) {
-	var list templatesv1.TemplateInstanceList
-	err := r.client.List(ctx, &list, append(opts, client.UnsafeDisableDeepCopy)...)
-	return list.Items, err
-}
-
 func (r *reconciler) instancesOf(ctx context.Context, tmpl client.Object) (requests []reconcile.Request) {
-	items, _ := r.instances(ctx, client.MatchingFields{indexTemplate: client.ObjectKeyFromObject(tmpl).String()}) // fails only on shutdown
+	items, _ := r.instances.list(ctx, client.MatchingFields{indexTemplate: client.ObjectKeyFromObject(tmpl).String()}) // fails only on shutdown
 	for i := range items {
 		requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&items[i])})
 	}
@@ -192,7 +184,7 @@ func (r *reconciler) phases() (counts map[string]int, held int) {
 		return nil, 0
 	}
 	counts = map[string]int{}
-	items, _ := r.instances(context.Background()) // a synced cache neither blocks nor fails
+	items, _ := r.instances.list(context.Background()) // a synced cache neither blocks nor fails
 	for i := range items {
 		counts[string(cmp.Or(items[i].Status.Phase, templatesv1.PhasePending))]++
 		if items[i].Status.HeldPrune != nil {

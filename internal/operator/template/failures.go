@@ -39,45 +39,60 @@ type failure struct {
 
 func (f failure) String() string { return f.message }
 
-func (p *pass) recordForeign(ids ...manifest.ID) {
+// failureSet collects the desired objects that cannot be applied in one pass.
+type failureSet struct {
+	byID         map[manifest.ID]failure
+	instance     *templatesv1.TemplateInstance
+	takeover     takeover
+	subscriber   *subscriber
+	showMessages bool
+}
+
+func (fs *failureSet) add(f failure) { fs.byID[f.id] = f }
+
+func (fs *failureSet) count() int { return len(fs.byID) }
+
+func (fs *failureSet) ids() sets.Set[manifest.ID] { return sets.KeySet(fs.byID) }
+
+func (fs *failureSet) recordForeign(ids ...manifest.ID) {
 	for _, id := range ids {
-		owner := p.takeover.managerOf(id)
-		if owner == "" && template.ReadsKeyOf(p.instance, id) {
+		owner := fs.takeover.managerOf(id)
+		if owner == "" && template.ReadsKeyOf(fs.instance, id) {
 			message := id.String() + ": " + template.SourceConflict
-			p.failures[id] = failure{id: id, reason: templatesv1.ReasonOwnershipConflict, message: message}
+			fs.byID[id] = failure{id: id, reason: templatesv1.ReasonOwnershipConflict, message: message}
 			continue
 		}
 		if owner == "" {
-			p.failures[id] = failure{id: id, reason: templatesv1.ReasonOwnershipConflict, message: p.describeForeign(id), foreign: true}
+			fs.byID[id] = failure{id: id, reason: templatesv1.ReasonOwnershipConflict, message: fs.describeForeign(id), foreign: true}
 			continue
 		}
-		p.failures[id] = failure{
+		fs.byID[id] = failure{
 			id:      id,
 			reason:  templatesv1.ReasonOwnershipConflict,
 			owner:   owner,
-			awaited: p.takeover.claimOf(owner, id) != claimKept,
+			awaited: fs.takeover.claimOf(owner, id) != claimKept,
 			message: fmt.Sprintf("%s: already exists and is managed by instance %s", id, owner),
 		}
-		_, _ = p.state.subscriber.subscribe(topic{scopeOf(id), anyOwner}, func(e *event) bool { // a failed pass is also retried
+		_, _ = fs.subscriber.subscribe(topic{scopeOf(id), anyOwner}, func(e *event) bool { // a failed pass is also retried
 			return !e.statusOnly && e.namespace == id.Namespace && e.name == id.Name
 		})
 	}
 }
 
-func (p *pass) describeForeign(ids ...manifest.ID) string {
+func (fs *failureSet) describeForeign(ids ...manifest.ID) string {
 	warning := "adopted data is kept when it is no longer rendered, unless it has " + templatesv1.AnnotationDeletionPolicy + "=Delete"
 	if slices.ContainsFunc(ids, func(id manifest.ID) bool { return !id.IsData() }) {
 		warning = "an adopted object is deleted when it is no longer rendered, unless it holds data or has " + templatesv1.AnnotationDeletionPolicy + "=Orphan"
 	}
 	return fmt.Sprintf("%s: already exists and is not managed by this instance; to adopt it, annotate it with %s=%s (%s)",
-		summarize(ids), templatesv1.AnnotationAdopt, p.instance.Key(), warning)
+		summarize(ids), templatesv1.AnnotationAdopt, fs.instance.Key(), warning)
 }
 
-func (p *pass) recordRefused(refusals ...apply.Refusal) {
+func (fs *failureSet) recordRefused(desired *render, refusals ...apply.Refusal) {
 	for _, r := range refusals {
 		if r.Quota != "" {
-			rendered := slices.Concat(p.ids, template.QualifiedIDs(p.partial.desired))
-			r = template.WithQuotaAdvice(r, rendered, p.template.Spec.Sync)
+			rendered := slices.Concat(desired.ids, template.QualifiedIDs(desired.partial))
+			r = template.WithQuotaAdvice(r, rendered, desired.template.Spec.Sync)
 		}
 
 		f := failure{id: r.ID, reason: template.ReasonApplyFailed, message: r.String(), immutable: r.Immutable, skipped: r.Needs != manifest.ID{}}
@@ -86,35 +101,35 @@ func (p *pass) recordRefused(refusals ...apply.Refusal) {
 			f.reason = r.Reason
 		case r.Immutable && !r.ID.IsData() && !clientgoscheme.Scheme.Recognizes(r.ID.GVK()):
 			f.message += "; to have it replaced, render it with " + templatesv1.AnnotationDeletionPolicy + ": Delete"
-		case !r.Immutable && r.Quota == "" && !f.skipped && !p.cluster.ShowMessages:
+		case !r.Immutable && r.Quota == "" && !f.skipped && !fs.showMessages:
 			f.message += " (details are hidden because a parameter comes from a Secret)"
 		}
-		p.failures[r.ID] = f
+		fs.byID[r.ID] = f
 	}
 }
 
-// sortedFailures puts causes before the objects that were skipped because of them. It omits the awaited objects,
+// sorted puts causes before the objects that were skipped because of them. It omits the awaited objects,
 // and is empty if there is no other cause.
-func (p *pass) sortedFailures() []failure {
+func (fs *failureSet) sorted() []failure {
 	var causes, skipped []failure
-	for _, id := range slices.SortedFunc(maps.Keys(p.failures), manifest.CompareIDs) {
-		if f := p.failures[id]; f.skipped {
+	for _, id := range slices.SortedFunc(maps.Keys(fs.byID), manifest.CompareIDs) {
+		if f := fs.byID[id]; f.skipped {
 			skipped = append(skipped, f)
 		} else if !f.awaited {
 			causes = append(causes, f)
 		}
 	}
-	if len(causes) == 0 && len(skipped) < len(p.failures) {
+	if len(causes) == 0 && len(skipped) < len(fs.byID) {
 		return nil
 	}
 	return append(causes, skipped...)
 }
 
 // describeAwaited names the objects that relatives are about to hand over.
-func (p *pass) describeAwaited() string {
+func (fs *failureSet) describeAwaited() string {
 	var ids []manifest.ID
 	owners := sets.New[string]()
-	for _, f := range p.failures {
+	for _, f := range fs.byID {
 		if f.awaited {
 			ids = append(ids, f.id)
 			owners.Insert(f.owner)
@@ -124,19 +139,19 @@ func (p *pass) describeAwaited() string {
 	return fmt.Sprintf("waiting for %s to hand over %s", fault.JoinFirst(sets.List(owners)), summarize(ids))
 }
 
-// checkFailures ends the pass if an object has failed, unless the instance isolates failures.
-func (p *pass) checkFailures() error {
-	if len(p.failures) == 0 || p.instance.Spec.IsolateFailures {
+// check ends the pass if an object has failed, unless the instance isolates failures.
+func (fs *failureSet) check() error {
+	if len(fs.byID) == 0 || fs.instance.Spec.IsolateFailures {
 		return nil
 	}
-	return p.failuresError("")
+	return fs.err("")
 }
 
-// failuresError summarizes the failures, of which there must be at least one.
-func (p *pass) failuresError(prefix string) error {
-	all := p.sortedFailures()
+// err summarizes the failures, of which there must be at least one.
+func (fs *failureSet) err(prefix string) error {
+	all := fs.sorted()
 	if len(all) == 0 {
-		return waitingError(prefix + p.describeAwaited())
+		return waitingError(prefix + fs.describeAwaited())
 	}
 	var foreign []manifest.ID
 	var others []failure
@@ -151,7 +166,7 @@ func (p *pass) failuresError(prefix string) error {
 	var parts []string
 	if len(foreign) > 0 {
 		reason = templatesv1.ReasonOwnershipConflict
-		parts = append(parts, p.describeForeign(foreign...))
+		parts = append(parts, fs.describeForeign(foreign...))
 	}
 	if len(others) > 0 {
 		parts = append(parts, summarize(others))
@@ -160,9 +175,8 @@ func (p *pass) failuresError(prefix string) error {
 }
 
 // setFailures lists the failures in the status.
-func (p *pass) setFailures() {
-	s := p.status
-	failures := p.sortedFailures()
+func (s *statusReport) setFailures() {
+	failures := s.failures.sorted()
 	s.FailedObjects = len(failures)
 	s.Failures = nil
 	s.NeedsDeletion = nil
@@ -176,53 +190,47 @@ func (p *pass) setFailures() {
 	}
 }
 
-func (p *pass) isolation() template.Isolation {
-	return template.NewIsolation(sets.KeySet(p.failures), p.family)
-}
-
 // isolateScope handles a scope that cannot be listed. If the instance isolates failures and lacks the permission in one
 // namespace, it fails the desired objects there, and reports whether there were any.
-func (p *pass) isolateScope(s scope, err error) (isolated bool) {
+func (fs *failureSet) isolateScope(desired *render, s scope, err error) (isolated bool) {
 	permission, missing := apply.MissingPermission(err)
-	if !missing || s.namespace == "" || !p.instance.Spec.IsolateFailures {
+	if !missing || s.namespace == "" || !fs.instance.Spec.IsolateFailures {
 		return false
 	}
-	for _, id := range p.ids {
+	for _, id := range desired.ids {
 		if id.GVK() == s.kind && id.Namespace == s.namespace {
-			p.recordRefused(apply.Refusal{ID: id, Reason: apply.ReasonMissingPermission, Hint: "missing permission to " + permission.String()})
+			fs.recordRefused(desired, apply.Refusal{ID: id, Reason: apply.ReasonMissingPermission, Hint: "missing permission to " + permission.String()})
 			isolated = true
 		}
 	}
-	p.desired = slices.DeleteFunc(p.desired, func(o manifest.Object) bool { return p.failed(o.QualifiedID()) })
+	desired.withhold(func(o manifest.Object) bool { return fs.has(o.QualifiedID()) })
 	return isolated
 }
 
-func (p *pass) failed(id manifest.ID) bool {
-	_, failed := p.failures[id]
+func (fs *failureSet) has(id manifest.ID) bool {
+	_, failed := fs.byID[id]
 	return failed
 }
 
-// skipDependents drops the new objects that require a failed one from the desired objects, and reports whether there
+// skipDependents withholds the new objects that require a failed one, and reports whether there
 // were any. Existing objects are still updated, because an update can revoke access.
-func (p *pass) skipDependents(creates []manifest.ID) bool {
-	if len(p.failures) == 0 {
+func (fs *failureSet) skipDependents(desired *render, creates []manifest.ID) bool {
+	if len(fs.byID) == 0 {
 		return false
 	}
 	failed := map[string]manifest.ID{}
-	for id := range p.failures {
+	for id := range fs.byID {
 		failed[id.String()] = id
 	}
 	isNew := sets.New(creates...)
-	before := len(p.desired)
-	p.desired = slices.DeleteFunc(slices.Clone(p.desired), func(o manifest.Object) bool {
+	return desired.withhold(func(o manifest.Object) bool {
 		id := o.QualifiedID()
 		for _, name := range template.Requirements(o) {
 			if needs, ok := failed[name]; ok && isNew.Has(id) {
-				p.failures[id] = failure{id: id, reason: template.ReasonApplyFailed, message: fmt.Sprintf("%s: requires %s", id, needs), skipped: true}
+				fs.byID[id] = failure{id: id, reason: template.ReasonApplyFailed, message: fmt.Sprintf("%s: requires %s", id, needs), skipped: true}
 				return true
 			}
 		}
 		return false
 	})
-	return len(p.desired) < before
 }

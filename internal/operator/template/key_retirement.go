@@ -3,6 +3,7 @@ package template
 import (
 	"context"
 	"fmt"
+	"iter"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -20,10 +21,9 @@ import (
 
 // save stores the keys of a Secret that a render removes, and returns the version of the Secret that it has read. want is
 // empty if the Secret is to be deleted. It saves nothing if the Secret has meanwhile changed its owner.
-func (k *keyStore) save(ctx context.Context, cached, want manifest.Object) (manifest.Object, error) {
-	p := k.pass
+func (k *keyStore) save(ctx context.Context, desired *render, observed observation, cached, want manifest.Object) (manifest.Object, error) {
 	id := cached.QualifiedID()
-	live, err := p.readSecret(ctx, id)
+	live, err := readSecret(ctx, k.live, id)
 	if apierrors.IsNotFound(err) {
 		return cached, nil
 	}
@@ -42,22 +42,22 @@ func (k *keyStore) save(ctx context.Context, cached, want manifest.Object) (mani
 	var retired []string
 	defer func() { k.announce(corev1.EventTypeNormal, "KeyRetired", "removed the obsolete key ", retired) }()
 
-	for _, field := range p.state.rendered.random.RetiredKeys(live, want) {
+	for _, field := range k.rendering.random.RetiredKeys(live, want) {
 		isSaved := slices.ContainsFunc(saved, func(key template.SavedKey) bool {
-			return key.Secret == id && key.Field == field && key.IsIn(live) && key.MayReturn(p.Now())
+			return key.Secret == id && key.Field == field && key.IsIn(live) && key.MayReturn(k.now())
 		})
 		if isSaved {
 			continue
 		}
 
-		key := template.NewSavedKey(live, field, p.Now())
-		if holder, found := k.findLiveCopy(ctx, key); found {
+		key := template.NewSavedKey(live, field, k.now())
+		if holder, found := k.findLiveCopy(ctx, desired, observed, key); found {
 			retired = append(retired, fmt.Sprintf("%s (not saved, because %s has its value)", key, holder))
 			continue
 		}
 
-		secret := key.Encode(p.root())
-		err := p.client.Create(ctx, secret, client.FieldOwner(Name))
+		secret := key.Encode(k.root())
+		err := k.client.Create(ctx, secret, client.FieldOwner(Name))
 		if apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) { // that deletes the keys anyway
 			break
 		}
@@ -71,8 +71,8 @@ func (k *keyStore) save(ctx context.Context, cached, want manifest.Object) (mani
 
 		key.Name = secret.Name
 		retired = append(retired, describeSaved(key))
-		if p.savedIn.add(p.root(), id.Namespace) {
-			p.wake(p.root())
+		if k.savedIn.add(k.root(), id.Namespace) {
+			k.schedule.wake(k.root())
 		}
 	}
 
@@ -81,23 +81,22 @@ func (k *keyStore) save(ctx context.Context, cached, want manifest.Object) (mani
 
 // noteOrphans finds the namespaces in which even a shared key is saved. It stores them before their data is orphaned,
 // because a later pass may prune the key, and no longer sees that data.
-func (k *keyStore) noteOrphans(ctx context.Context, mode prune.Mode) error {
-	p := k.pass
-	stored := sets.New(p.checkpoint.KeysBesideOrphans...)
-	k.besideOrphans = p.pruned.OrphansDataIn().Union(stored)
-	if len(k.besideOrphans) == 0 || mode != prune.Applied || p.pruned.Incomplete() {
+func (k *keyStore) noteOrphans(ctx context.Context, observed observation, pruned pruning, mode prune.Mode) error {
+	stored := sets.New(k.store.checkpoint.KeysBesideOrphans...)
+	k.besideOrphans = pruned.OrphansDataIn().Union(stored)
+	if len(k.besideOrphans) == 0 || mode != prune.Applied || pruned.Incomplete() {
 		return nil
 	}
 
 	withKeys := sets.New[string]()
-	for _, o := range p.observed.Owned {
+	for _, o := range observed.Owned {
 		if template.HoldsKeys(o) {
 			withKeys.Insert(o.QualifiedID().Namespace)
 		}
 	}
 
 	orphaned := stored.Clone()
-	for _, d := range p.pruned.Decisions {
+	for _, d := range pruned.Decisions {
 		if d.Removes() {
 			orphaned.Insert(d.OrphansDataIn...)
 		}
@@ -110,98 +109,95 @@ func (k *keyStore) noteOrphans(ctx context.Context, mode prune.Mode) error {
 	if len(namespaces) > maxLeftNamespaces {
 		namespaces = append(namespaces[:maxLeftNamespaces], template.AnyNamespace)
 	}
-	p.checkpoint.KeysBesideOrphans = namespaces
+	k.store.checkpoint.KeysBesideOrphans = namespaces
 	if stored.HasAll(namespaces...) {
 		return nil
 	}
-	return p.writeCheckpoint(ctx)
+	return k.store.writeCheckpoint(ctx)
 }
 
 // findLiveCopy returns the Secret that makes it unnecessary to save a key, if the API server confirms it.
-func (k *keyStore) findLiveCopy(ctx context.Context, key template.SavedKey) (manifest.ID, bool) {
-	p := k.pass
+func (k *keyStore) findLiveCopy(ctx context.Context, desired *render, observed observation, key template.SavedKey) (manifest.ID, bool) {
 	if k.besideOrphans.HasAny(key.Secret.Namespace, template.AnyNamespace) {
 		return manifest.ID{}, false
 	}
 
 	if k.copies == nil {
-		rendered := slices.Concat(p.ids, template.QualifiedIDs(p.partial.desired))
-		k.copies = new(p.state.rendered.random.LiveCopies(p.instance.Key(), rendered, p.observed.Owned))
+		rendered := slices.Concat(desired.ids, template.QualifiedIDs(desired.partial))
+		k.copies = new(k.rendering.random.LiveCopies(k.instance.Key(), rendered, observed.Owned))
 	}
 	return k.copies.Find(key, func(id manifest.ID) bool {
-		secret, err := p.readSecret(ctx, id)
-		return err == nil && k.copies.Holds(secret, key) && !p.inDeletedNamespace(ctx, id)
+		secret, err := readSecret(ctx, k.live, id)
+		return err == nil && k.copies.Holds(secret, key) && !k.namespaces.inDeleted(ctx, id)
 	})
 }
 
 // saveBeforeDeletion is save for any obsolete object.
-func (k *keyStore) saveBeforeDeletion(ctx context.Context, o manifest.Object) (manifest.Object, error) {
-	if !template.HoldsKeys(o) || k.discards(ctx, o.QualifiedID().Namespace) {
+func (k *keyStore) saveBeforeDeletion(ctx context.Context, desired *render, observed observation, pruned pruning, o manifest.Object) (manifest.Object, error) {
+	if !template.HoldsKeys(o) || k.discards(ctx, pruned, o.QualifiedID().Namespace) {
 		return o, nil
 	}
-	return k.save(ctx, o, manifest.Object{})
+	return k.save(ctx, desired, observed, o, manifest.Object{})
 }
 
 // losingKeys yields the live and the desired version of each Secret that is still rendered, but without some of its keys.
-func (k *keyStore) losingKeys(yield func(live, want manifest.Object) bool) {
-	p := k.pass
-	withKeys := slices.DeleteFunc(slices.Clone(p.observed.Owned), func(o manifest.Object) bool { return !template.HoldsKeys(o) })
-	if len(withKeys) == 0 {
-		return
-	}
-	secrets := byUnversionedID(withKeys)
-	for _, want := range p.desired {
-		live := secrets[want.QualifiedID().Unversioned()]
-		if len(p.state.rendered.random.RetiredKeys(live, want)) > 0 && !yield(live, want) {
+func (k *keyStore) losingKeys(desired *render, observed observation) iter.Seq2[manifest.Object, manifest.Object] {
+	return func(yield func(live, want manifest.Object) bool) {
+		withKeys := slices.DeleteFunc(slices.Clone(observed.Owned), func(o manifest.Object) bool { return !template.HoldsKeys(o) })
+		if len(withKeys) == 0 {
 			return
+		}
+		secrets := byUnversionedID(withKeys)
+		for _, want := range desired.objects {
+			live := secrets[want.QualifiedID().Unversioned()]
+			if len(k.rendering.random.RetiredKeys(live, want)) > 0 && !yield(live, want) {
+				return
+			}
 		}
 	}
 }
 
-// saveBeforeApply saves the keys that applying the desired Secrets removes. If that fails for a Secret, it drops the Secret
-// from the desired objects, and reports that. This is not an object failure, which would postpone other pruning.
-func (k *keyStore) saveBeforeApply(ctx context.Context) (dropped bool) {
-	p := k.pass
+// saveBeforeApply saves the keys that applying the desired Secrets removes. If that fails for a Secret, it withholds the
+// Secret, and returns the first such error. This is not an object failure, which would postpone other pruning.
+func (k *keyStore) saveBeforeApply(ctx context.Context, desired *render, observed observation) (firstErr error) {
 	skipped := sets.New[manifest.ID]()
-	for live, want := range k.losingKeys {
-		if p.failed(want.QualifiedID()) {
+	for live, want := range k.losingKeys(desired, observed) {
+		if k.failures.has(want.QualifiedID()) {
 			continue
 		}
-		if _, err := k.save(ctx, live, want); err != nil {
-			if k.unsaved == nil {
-				k.unsaved = because("PruneFailed", err)
+		if _, err := k.save(ctx, desired, observed, live, want); err != nil {
+			if firstErr == nil {
+				firstErr = because("PruneFailed", err)
 			}
 			skipped.Insert(want.QualifiedID())
-			p.noteRemainingAccess(live)
+			k.access.noteRemaining(live)
 		}
 	}
-	if len(skipped) == 0 {
-		return false
+	if firstErr != nil {
+		desired.withhold(func(o manifest.Object) bool { return skipped.Has(o.QualifiedID()) })
 	}
-	p.desired = slices.DeleteFunc(slices.Clone(p.desired), func(o manifest.Object) bool { return skipped.Has(o.QualifiedID()) })
-	return true
+	return firstErr
 }
 
 // revoke removes the retired keys from the Secrets that a failure has kept from being applied.
-func (k *keyStore) revoke(ctx context.Context) {
-	for live, want := range k.losingKeys {
-		if k.pass.failed(want.QualifiedID()) || !k.removeKeys(ctx, live, want) {
-			k.pass.noteRemainingAccess(live)
+func (k *keyStore) revoke(ctx context.Context, desired *render, observed observation) {
+	for live, want := range k.losingKeys(desired, observed) {
+		if k.failures.has(want.QualifiedID()) || !k.removeKeys(ctx, desired, observed, live, want) {
+			k.access.noteRemaining(live)
 		}
 	}
 }
 
-func (k *keyStore) removeKeys(ctx context.Context, cached, want manifest.Object) (removed bool) {
-	p := k.pass
-	live, err := k.save(ctx, cached, want)
+func (k *keyStore) removeKeys(ctx context.Context, desired *render, observed observation, cached, want manifest.Object) (removed bool) {
+	live, err := k.save(ctx, desired, observed, cached, want)
 	if err != nil { // the status reports the failure of the apply
 		return false
 	}
 	reduced := live.Clone()
-	for _, field := range p.state.rendered.random.RetiredKeys(live, want) {
+	for _, field := range k.rendering.random.RetiredKeys(live, want) {
 		delete(object.Map(reduced.Tree["data"]), field)
 	}
-	_, refusal, err := p.cluster.Patch(ctx, live, reduced)
+	_, refusal, err := k.applier.patch(ctx, live, reduced)
 	if isConflict(err) { // a watch event triggers the next pass
 		return true
 	}

@@ -4,9 +4,7 @@ import (
 	"context"
 	"slices"
 
-	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -16,7 +14,10 @@ import (
 // orphanedNamespaces finds the Namespaces that a relative has orphaned. It reads from the API server, because a parent
 // orphans a Namespace just before it drops the child whose policies are in there.
 type orphanedNamespaces struct {
-	pass  *pass
+	namespaces *namespaceReader
+	instances  instanceCache
+	inFamily   func(root string) bool
+
 	known map[string]bool
 	err   error // of the last failed request
 }
@@ -29,9 +30,7 @@ func (n *orphanedNamespaces) has(ctx context.Context, name string) bool {
 }
 
 func (n *orphanedNamespaces) read(ctx context.Context, name string) bool {
-	p := n.pass
-	var namespace corev1.Namespace
-	err := p.live.Get(ctx, client.ObjectKey{Name: name}, &namespace)
+	namespace, err := n.namespaces.get(ctx, name)
 	if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) { // without the permission, no instance can own a Namespace
 		return false
 	}
@@ -40,14 +39,14 @@ func (n *orphanedNamespaces) read(ctx context.Context, name string) bool {
 		return false
 	}
 
-	root := template.OrphanedBy(&namespace)
-	if root == "" || !p.takeover.InFamily(root) {
+	root := template.OrphanedBy(namespace)
+	if root == "" || !n.inFamily(root) {
 		return false
 	}
 
 	id := manifest.ID{APIVersion: namespaceKind.Version, Kind: namespaceKind.Kind, Name: name}
-	isHandedOver := slices.ContainsFunc(p.results.renderersOf(id.Unversioned()), func(key string) bool {
-		successor := p.cachedInstance(ctx, key)
+	isHandedOver := slices.ContainsFunc(n.instances.results.renderersOf(id.Unversioned()), func(key string) bool {
+		successor := n.instances.get(ctx, key)
 		return successor != nil && isActive(successor, nil)
 	})
 	return !isHandedOver

@@ -8,12 +8,9 @@ import (
 	"slices"
 
 	"golang.org/x/sync/errgroup"
-	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
-	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
@@ -42,13 +39,21 @@ import (
 //   - An instance's label selectors do not see the labels that it added, so it can add a label to the objects that lack it.
 //   - If the cluster refuses to remove fields, a teardown leaves them and records the event ReleaseRefused.
 
-// partialObjects are the existing objects of which an instance owns only fields.
-type partialObjects struct {
-	desired  manifest.Set
-	live     map[manifest.ID]manifest.Object // of desired; shared with the cache
-	missing  []manifest.ID
-	obsolete manifest.Set // live objects that have the instance's fields, but are no longer desired
-	patches  []*fieldPatch
+// partialOwner writes and releases the fields that an instance owns in the objects of others.
+type partialOwner struct {
+	applier  applier
+	client   client.Reader
+	schemas  *template.Schemas
+	events   *eventLog
+	failures *failureSet
+	history  fieldHistory
+	instance *templatesv1.TemplateInstance
+}
+
+// fieldHistory is what an instance remembers of its partial objects between passes.
+type fieldHistory struct {
+	patched map[manifest.ID]appliedFields
+	records map[manifest.ID]fieldRecord
 }
 
 // fieldPatch is a pending change to a partial object.
@@ -79,67 +84,18 @@ func (a appliedFields) covers(live *unstructured.Unstructured, digest string) bo
 	return a.digest == digest && (a.ResourceVersion == live.GetResourceVersion() || a.AheadOf(live))
 }
 
-func (p *pass) fieldOwner() template.FieldOwner { return template.FieldOwner(p.instance.Key()) }
-
-// observePartial loads p.partial from the caches, which it shares with parameters, and subscribes to their changes.
-func (p *pass) observePartial(ctx context.Context, scopes inventory) error {
-	ids := template.QualifiedIDs(p.partial.desired)
-	label := p.fieldOwner().Key()
-	seen := sets.New[manifest.ID]()
-	keys := sets.New[toolscache.ObjectName]()
-	for _, id := range ids {
-		seen.Insert(id.Unversioned())
-		keys.Insert(toolscache.NewObjectName(id.Namespace, id.Name))
-	}
-
-	p.partial.live = map[manifest.ID]manifest.Object{}
-	p.partial.obsolete = nil
-	for _, s := range sorted(partialScopes(scopes)) {
-		store, err := p.state.subscriber.read(ctx, s, func(e *event) bool {
-			return keys.Has(toolscache.NewObjectName(e.namespace, e.name)) || slices.ContainsFunc(e.labels, func(set labels.Set) bool { return set.Has(label) })
-		})
-		if meta.IsNoMatchError(err) {
-			if slices.ContainsFunc(ids, func(id manifest.ID) bool { return id.GVK() == s.kind }) {
-				return waitingError("waiting for the cluster to serve " + s.kind.Kind)
-			}
-			continue
-		}
-		if err != nil {
-			return err
-		}
-
-		for _, id := range ids {
-			if u := store.Get(id.Namespace, id.Name); u != nil && id.GVK() == s.kind {
-				p.partial.live[id] = manifest.Object{Tree: u.Object}
-			}
-		}
-
-		for _, u := range store.ByIndex(indexLabel, label+"=true") {
-			o := manifest.Object{Tree: u.Object}
-			if id := o.QualifiedID().Unversioned(); !seen.Has(id) {
-				seen.Insert(id)
-				if !p.state.patched[o.QualifiedID()].AheadOf(u) { // otherwise it is already released
-					p.partial.obsolete = append(p.partial.obsolete, o)
-				}
-			}
-		}
-	}
-
-	slices.SortFunc(p.partial.obsolete, func(a, b manifest.Object) int { return manifest.CompareIDs(a.QualifiedID(), b.QualifiedID()) })
-	p.partial.missing = slices.DeleteFunc(ids, func(id manifest.ID) bool { return p.partial.live[id].Tree != nil })
-	maps.DeleteFunc(p.state.patched, func(id manifest.ID, _ appliedFields) bool { return !seen.Has(id.Unversioned()) })
-	maps.DeleteFunc(p.state.records, func(id manifest.ID, _ fieldRecord) bool { return p.partial.live[id].Tree == nil })
-	return nil
+func fieldOwnerOf(instance *templatesv1.TemplateInstance) template.FieldOwner {
+	return template.FieldOwner(instance.Key())
 }
 
-// dryRunPartial sets p.partial.patches, and records the conflicts and refusals.
-func (p *pass) dryRunPartial(ctx context.Context, changes *apply.Changeset) error {
-	isolation := p.isolation()
+// dryRun returns the patches that change something, and records the conflicts and refusals.
+func (po *partialOwner) dryRun(ctx context.Context, desired *render, observed observation, changes *apply.Changeset) (changing []*fieldPatch, _ error) {
+	isolation := template.NewIsolation(po.failures.ids(), template.Family{}) // fields do not depend on the family
 	var patches []*fieldPatch
-	for _, want := range p.partial.desired {
+	for _, want := range desired.partial {
 		if blocked := changes.Blocked(want); blocked != nil {
-			p.recordRefused(*blocked)
-		} else if patch := p.newFieldPatch(want, isolation.KeepsFields(want.QualifiedID())); patch != nil {
+			po.failures.recordRefused(desired, *blocked)
+		} else if patch := po.newPatch(desired, observed, want, isolation.KeepsFields(want.QualifiedID())); patch != nil {
 			patches = append(patches, patch)
 		}
 	}
@@ -147,38 +103,37 @@ func (p *pass) dryRunPartial(ctx context.Context, changes *apply.Changeset) erro
 	group, groupCtx := errgroup.WithContext(ctx)
 	group.SetLimit(apply.DryRunConcurrency)
 	for _, patch := range patches {
-		group.Go(func() error { return p.dryRunPatch(groupCtx, patch) })
+		group.Go(func() error { return po.dryRunPatch(groupCtx, patch) })
 	}
 
 	if err := group.Wait(); err != nil {
-		return err
+		return nil, err
 	}
 
 	for _, patch := range patches {
 		switch id := patch.live.QualifiedID(); {
 		case patch.invalid != nil:
-			p.failures[id] = failure{id: id, reason: template.ReasonApplyFailed, message: patch.invalid.Error()}
+			po.failures.add(failure{id: id, reason: template.ReasonApplyFailed, message: patch.invalid.Error()})
 			if _, conflict := errors.AsType[*template.ConflictError](patch.invalid); conflict {
-				p.failures[id] = failure{id: id, reason: templatesv1.ReasonOwnershipConflict, message: patch.invalid.Error()}
+				po.failures.add(failure{id: id, reason: templatesv1.ReasonOwnershipConflict, message: patch.invalid.Error()})
 			}
 		case patch.refusal != nil:
-			p.recordRefused(*patch.refusal)
+			po.failures.recordRefused(desired, *patch.refusal)
 		case len(apply.ChangedFields(patch.live.Tree, patch.result.Tree)) == 0:
-			p.state.patched[id] = appliedFields{lastwrite.Of(patch.live.Unstructured()), patch.digest}
+			po.history.patched[id] = appliedFields{lastwrite.Of(patch.live.Unstructured()), patch.digest}
 		default:
-			p.partial.patches = append(p.partial.patches, patch)
+			changing = append(changing, patch)
 		}
 	}
-
-	return nil
+	return changing, nil
 }
 
-// newFieldPatch returns nil if the object is missing or up to date.
-func (p *pass) newFieldPatch(want manifest.Object, keepObsolete bool) *fieldPatch {
+// newPatch returns nil if the object is missing or up to date.
+func (po *partialOwner) newPatch(desired *render, observed observation, want manifest.Object, keepObsolete bool) *fieldPatch {
 	id := want.QualifiedID()
-	live, exists := p.partial.live[id]
-	digest := object.Hash([]any{want.Tree, keepObsolete, p.template.Spec.IgnoreFields})
-	if !exists || p.state.patched[id].covers(live.Unstructured(), digest) {
+	live, exists := observed.partial.live[id]
+	digest := object.Hash([]any{want.Tree, keepObsolete, desired.template.Spec.IgnoreFields})
+	if !exists || po.history.patched[id].covers(live.Unstructured(), digest) {
 		return nil
 	}
 	patch := &fieldPatch{
@@ -186,15 +141,15 @@ func (p *pass) newFieldPatch(want manifest.Object, keepObsolete bool) *fieldPatc
 		want:   want,
 		digest: digest,
 		options: template.MergeOptions{
-			Schemas:      p.schemas,
-			Ignored:      p.ignored,
+			Schemas:      po.schemas,
+			Ignored:      desired.ignored,
 			KeepObsolete: keepObsolete,
-			LastRecord:   p.rememberRecord(live),
+			LastRecord:   po.rememberRecord(live),
 		},
 	}
-	patch.merge(p.fieldOwner())
+	patch.merge(fieldOwnerOf(po.instance))
 	if patch.invalid == nil && reflect.DeepEqual(patch.target.Tree, live.Tree) {
-		p.state.patched[id] = appliedFields{lastwrite.Of(live.Unstructured()), digest}
+		po.history.patched[id] = appliedFields{lastwrite.Of(live.Unstructured()), digest}
 		return nil
 	}
 	return patch
@@ -205,25 +160,25 @@ func (f *fieldPatch) merge(owner template.FieldOwner) {
 }
 
 // rememberRecord returns the last record that an object had.
-func (p *pass) rememberRecord(live manifest.Object) string {
+func (po *partialOwner) rememberRecord(live manifest.Object) string {
 	id := live.QualifiedID()
 	u := live.Unstructured()
-	if text := u.GetAnnotations()[p.fieldOwner().Key()]; text != "" || p.state.records[id].uid != u.GetUID() {
-		p.state.records[id] = fieldRecord{u.GetUID(), text}
+	if text := u.GetAnnotations()[fieldOwnerOf(po.instance).Key()]; text != "" || po.history.records[id].uid != u.GetUID() {
+		po.history.records[id] = fieldRecord{u.GetUID(), text}
 	}
-	return p.state.records[id].text
+	return po.history.records[id].text
 }
 
 // dryRunPatch completes a patch with what only the API server knows: the other field managers, and how it stores values.
 // It runs concurrently and modifies only the patch.
-func (p *pass) dryRunPatch(ctx context.Context, f *fieldPatch) (err error) {
+func (po *partialOwner) dryRunPatch(ctx context.Context, f *fieldPatch) (err error) {
 	owner := f.live.Unstructured().GetLabels()[templatesv1.LabelOwner]
-	ownedByOther := owner != "" && owner != string(p.instance.UID)
+	ownedByOther := owner != "" && owner != string(po.instance.UID)
 	if f.invalid == nil && (f.target.Removes || ownedByOther) {
-		if f.live, err = p.withManagedFields(ctx, f.live); err != nil {
+		if f.live, err = po.withManagedFields(ctx, f.live); err != nil {
 			return err
 		}
-		f.merge(p.fieldOwner())
+		f.merge(fieldOwnerOf(po.instance))
 	}
 
 	for _, first := range []bool{true, false} {
@@ -231,7 +186,7 @@ func (p *pass) dryRunPatch(ctx context.Context, f *fieldPatch) (err error) {
 			return nil //nolint:nilerr // the caller reports invalid as a failure of this object
 		}
 
-		f.result, f.refusal, err = p.cluster.Patch(ctx, f.live, f.target.Object, client.DryRunAll)
+		f.result, f.refusal, err = po.applier.patch(ctx, f.live, f.target.Object, client.DryRunAll)
 		if err != nil {
 			return err
 		}
@@ -244,22 +199,22 @@ func (p *pass) dryRunPatch(ctx context.Context, f *fieldPatch) (err error) {
 			break
 		}
 		f.options = stored
-		f.merge(p.fieldOwner())
+		f.merge(fieldOwnerOf(po.instance))
 	}
 
 	if ownedByOther {
-		return p.checkOwner(ctx, f)
+		return po.checkOwner(ctx, f)
 	}
 	return nil
 }
 
 // withManagedFields returns a cached object with its managedFields. It uses an empty dry run, which needs no permission to
 // get the object.
-func (p *pass) withManagedFields(ctx context.Context, live manifest.Object) (manifest.Object, error) {
+func (po *partialOwner) withManagedFields(ctx context.Context, live manifest.Object) (manifest.Object, error) {
 	if object.Map(live.Tree["metadata"])["managedFields"] != nil {
 		return live, nil
 	}
-	result, _, err := p.cluster.Patch(ctx, live, live, client.DryRunAll)
+	result, _, err := po.applier.patch(ctx, live, live, client.DryRunAll)
 	if err != nil {
 		return live, err
 	}
@@ -269,13 +224,13 @@ func (p *pass) withManagedFields(ctx context.Context, live manifest.Object) (man
 }
 
 // checkOwner reports a conflict if the instance that owns the whole object would revert the patch.
-func (p *pass) checkOwner(ctx context.Context, f *fieldPatch) (err error) {
+func (po *partialOwner) checkOwner(ctx context.Context, f *fieldPatch) (err error) {
 	var owner templatesv1.TemplateInstance
-	if err := p.client.Get(ctx, parseKey(ownerKey(f.live.Unstructured())), &owner); err != nil {
+	if err := po.client.Get(ctx, parseKey(ownerKey(f.live.Unstructured())), &owner); err != nil {
 		return nil //nolint:nilerr // no instance enforces the object
 	}
 	var tmpl templatesv1.Template
-	_ = p.client.Get(ctx, owner.TemplateKey(), &tmpl) // without it, nothing is ignored
+	_ = po.client.Get(ctx, owner.TemplateKey(), &tmpl) // without it, nothing is ignored
 	if tmpl.Spec.Sync == templatesv1.SyncOnce {
 		return nil
 	}
@@ -283,7 +238,7 @@ func (p *pass) checkOwner(ctx context.Context, f *fieldPatch) (err error) {
 	if ignored, _ := ignore.Parse(tmpl.Spec.IgnoreFields); len(ignored) > 0 {
 		enforced := f.target.Clone()
 		ignored.Copy(enforced.Tree, f.live.Tree)
-		if result, f.refusal, err = p.cluster.Patch(ctx, f.live, enforced, client.DryRunAll); err != nil {
+		if result, f.refusal, err = po.applier.patch(ctx, f.live, enforced, client.DryRunAll); err != nil {
 			return err
 		}
 	}
@@ -293,26 +248,26 @@ func (p *pass) checkOwner(ctx context.Context, f *fieldPatch) (err error) {
 	return nil
 }
 
-// applyPartial sends the patches and adds them to the report.
-func (p *pass) applyPartial(ctx context.Context, report *apply.Report) error {
-	for _, patch := range p.partial.patches {
-		if err := p.checkFailures(); err != nil {
+// apply sends the patches and adds them to the report.
+func (po *partialOwner) apply(ctx context.Context, desired *render, observed observation, patches []*fieldPatch, report *apply.Report) error {
+	for _, patch := range patches {
+		if err := po.failures.check(); err != nil {
 			return err
 		}
-		written, refusal, err := p.cluster.Patch(ctx, patch.live, patch.target.Object)
+		written, refusal, err := po.applier.patch(ctx, patch.live, patch.target.Object)
 		if err != nil {
 			return err
 		}
 		if refusal != nil {
-			p.recordRefused(*refusal)
+			po.failures.recordRefused(desired, *refusal)
 			continue
 		}
 		id := patch.live.QualifiedID()
-		p.partial.live[id] = written
-		p.state.patched[id] = appliedFields{lastwrite.Of(written.Unstructured()), patch.digest}
-		p.rememberRecord(written)
+		observed.partial.live[id] = written
+		po.history.patched[id] = appliedFields{lastwrite.Of(written.Unstructured()), patch.digest}
+		po.rememberRecord(written)
 		report.Applied = append(report.Applied, id)
 	}
-	report.Live = slices.AppendSeq(report.Live, maps.Values(p.partial.live))
+	report.Live = slices.AppendSeq(report.Live, maps.Values(observed.partial.live))
 	return nil
 }

@@ -12,27 +12,27 @@ import (
 )
 
 // plan reports what converge would do.
-func (p *pass) plan(ctx context.Context, scopes inventory) error {
+func (p *pass) plan(ctx context.Context, desired *render, observed observation, keys liveKeys, scopes inventory) error {
 	p.state.drift = driftBackoff{}
 	p.state.timers = prune.Timers{}
 	p.result.obsolete = obsoleteData{}
-	changes, err := p.dryRun(ctx)
+	changes, err := p.writer.dryRun(ctx, desired, observed, keys)
 	if err != nil {
 		return err
 	}
 
-	situation, err := p.situation(ctx, prune.Applied)
+	facts, err := p.pruner.assess(ctx, desired, changes.observed, pruneRequest{mode: prune.Applied})
 	if err != nil {
 		return err
 	}
 
-	forecast := prune.Forecast(situation)
+	forecast := prune.Forecast(facts.Situation)
 	outcome := func(action prune.Action) manifest.Set {
 		return forecast.Select(func(d prune.Decision) bool { return d.Outcome() == action })
 	}
-	plan := &templatesv1.Plan{Data: template.ListData(forecast.Data(), maxListed), Unchanged: p.countRendered()}
-	missing := slices.DeleteFunc(slices.Clone(p.partial.missing), p.failed)
-	plan.Unchanged -= len(changes.Creates) + len(changes.Changes) + len(p.partial.patches) + len(missing) + len(p.failures)
+	plan := &templatesv1.Plan{Data: template.ListData(forecast.Data(), maxListed), Unchanged: desired.count()}
+	missing := slices.DeleteFunc(slices.Clone(observed.partial.missing), p.failures.has)
+	plan.Unchanged -= len(changes.Creates) + len(changes.Changes) + len(changes.patches) + len(missing) + p.failures.count()
 
 	add := func(action templatesv1.Action, paths []string, ids ...manifest.ID) {
 		for _, id := range ids {
@@ -56,10 +56,10 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 		}
 	}
 
-	owner := p.fieldOwner()
+	owner := fieldOwnerOf(p.instance)
 	for _, live := range outcome(prune.Release) {
 		id := live.QualifiedID()
-		add(templatesv1.ActionRelease, owner.Changed(live, owner.Release(live, slices.Contains(p.ids, id))), id)
+		add(templatesv1.ActionRelease, owner.Changed(live, owner.Release(live, slices.Contains(desired.ids, id))), id)
 	}
 
 	for _, change := range changes.Changes {
@@ -68,7 +68,7 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 		}
 	}
 
-	for _, patch := range p.partial.patches {
+	for _, patch := range changes.patches {
 		add(templatesv1.ActionUpdate, owner.Changed(patch.live, patch.result), patch.live.QualifiedID())
 	}
 
@@ -82,9 +82,9 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 	if plan.Data != nil {
 		message += "; the deletions include " + describeData(plan.Data)
 	}
-	if len(p.failures) > 0 {
-		message += "; " + countObjects(len(p.failures)) + " would fail"
-		p.requeue(p.MaxRetryDelay) // no event reports that a failure is resolved
+	if p.failures.count() > 0 {
+		message += "; " + countObjects(p.failures.count()) + " would fail"
+		p.schedule().requeue(p.MaxRetryDelay) // no event reports that a failure is resolved
 	}
 
 	if len(missing) > 0 {
@@ -98,7 +98,7 @@ func (p *pass) plan(ctx context.Context, scopes inventory) error {
 		message += "; the deletions will need approval"
 	}
 
-	p.setPhase(templatesv1.PhasePlanned, "Suspended", message)
+	p.status.setPhase(templatesv1.PhasePlanned, "Suspended", message)
 	p.status.Plan = plan
-	return p.refreshOutputs(ctx, scopes)
+	return p.refreshOutputs(ctx, desired, scopes)
 }

@@ -6,6 +6,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/apply/object"
@@ -16,41 +17,35 @@ import (
 // A restart renders new random values, which must not reach the cluster. Outside a Secret's data, a copy of a kept key
 // gets the live key. Any other random field keeps its live value for as long as annotationRandom matches.
 
-// stabilizeRandomFields applies these rules to the desired objects, and to the applier.
-func (p *pass) stabilizeRandomFields(keys *template.Keys) {
-	random := p.state.rendered.random
-	stored := p.instance.Status
-	stable := stableFields{
-		random: random,
-		// Tenants cannot read the Template's UID, so they cannot use the digest to guess a secret parameter.
-		basis: string(p.template.UID) + p.state.rendered.keys,
-		// Version 0.7.0 wrote neither the annotation nor the list of objects.
-		upgraded: stored.Applied && len(stored.AppliedObjects) == 0 && stored.ObservedGeneration == p.instance.Generation,
-	}
-	for _, o := range p.partial.desired {
-		keys.Apply(o)
-	}
-	for _, o := range p.desired {
-		if _, found := random[o.QualifiedID()]; found {
-			keys.Apply(o)
-			stable.stamp(o)
-		}
-	}
-	preserveOthers := p.cluster.Preserve
-	p.cluster.Preserve = func(want, live map[string]any) {
-		if keys.KeepWithheld(want, live) {
-			object.Stamp(manifest.Object{Tree: want})
-		}
-		stable.preserve(manifest.Object{Tree: want}, manifest.Object{Tree: live})
-		preserveOthers(want, live)
-	}
-}
-
 // stableFields keeps the random fields that are neither keys nor copies of keys.
 type stableFields struct {
 	random   template.Random
 	basis    string
 	upgraded bool // the live values are assumed to be current without the annotation
+}
+
+func newStableFields(instance *templatesv1.TemplateInstance, desired *render, keysDigest string) stableFields {
+	stored := instance.Status
+	return stableFields{
+		random: desired.random,
+		// Tenants cannot read the Template's UID, so they cannot use the digest to guess a secret parameter.
+		basis: string(desired.template.UID) + keysDigest,
+		// Version 0.7.0 wrote neither the annotation nor the list of objects.
+		upgraded: stored.Applied && len(stored.AppliedObjects) == 0 && stored.ObservedGeneration == instance.Generation,
+	}
+}
+
+// apply writes the live keys to their copies in the desired objects, and records the digest of the other random fields.
+func (s stableFields) apply(keys *template.Keys, desired *render) {
+	for _, o := range desired.partial {
+		keys.Apply(o)
+	}
+	for _, o := range desired.objects {
+		if _, found := s.random[o.QualifiedID()]; found {
+			keys.Apply(o)
+			s.stamp(o)
+		}
+	}
 }
 
 func (s stableFields) stamp(o manifest.Object) {
@@ -74,10 +69,10 @@ func (s stableFields) preserve(want, live manifest.Object) {
 }
 
 // announceRandomChanges warns about new random values. It omits annotations, which usually only restart pods.
-func (p *pass) announceRandomChanges(changes []apply.Change, applied []manifest.ID) {
+func (w *writer) announceRandomChanges(changes []apply.Change, applied []manifest.ID) {
 	var changed []string
 	for _, change := range changes {
-		for _, path := range p.state.rendered.random[change.ID].Unkept {
+		for _, path := range w.rendering.random[change.ID].Unkept {
 			written := slices.Contains(change.Fields, path) && slices.Contains(applied, change.ID)
 			if written && !strings.Contains(path, "metadata.annotations") {
 				changed = append(changed, change.ID.String()+" "+path)
@@ -86,6 +81,6 @@ func (p *pass) announceRandomChanges(changes []apply.Change, applied []manifest.
 	}
 	if len(changed) > 0 {
 		message := "wrote a new random value, which may not match a kept key, to " + fault.JoinFirst(changed)
-		p.event(corev1.EventTypeWarning, "RandomValueChanged", p.parameters.Redact(message))
+		w.events.record(corev1.EventTypeWarning, "RandomValueChanged", w.events.parameters.Redact(message))
 	}
 }

@@ -5,7 +5,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/redact"
 )
 
@@ -22,16 +21,11 @@ var safeFields = sets.New(
 )
 
 // redactStatus redacts every string in the status that is not declared safe.
-func (p *pass) redactStatus() {
-	redact.Fields(p.status, p.redact, func(name string, _ reflect.Value, edit redact.Edit) redact.Edit {
+func (s *instanceStore) redactStatus() {
+	redact.Fields(s.status, s.events.redact, func(name string, _ reflect.Value, edit redact.Edit) redact.Edit {
 		if safeFields.Has(name) {
 			return nil
 		}
 		return edit
 	})
-}
-
-// redact removes secrets from a string that leaves the controller, and limits its length.
-func (p *pass) redact(s string) string {
-	return display.Truncate(p.parameters.Redact(s), maxMessage)
 }

@@ -3,6 +3,7 @@ package template
 import (
 	"cmp"
 	"context"
+	"sync"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -28,32 +29,64 @@ type otherInstances struct {
 	unfinished bool // a relative has not yet reported its obsolete data
 }
 
-// consultOthers finds the successors of objects, of which data is a subset. The pass is repeated when the answer may
+// relatives answers one instance's questions about the other instances.
+type relatives struct {
+	instances instanceCache
+	results   *results
+	census    *sharedCensus
+	observer  *observer
+	renderer  *renderer
+	instance  *templatesv1.TemplateInstance
+	status    *templatesv1.TemplateInstanceStatus
+}
+
+// loadFamily reads the descendants from the caches. It returns the zero value for an instance without children.
+func (r *relatives) loadFamily(ctx context.Context) (template.Family, error) {
+	if !r.observer.hasChildren() {
+		return template.Family{}, nil
+	}
+	items, err := r.instances.list(ctx)
+	if err != nil {
+		return template.Family{}, err
+	}
+
+	all := make([]*templatesv1.TemplateInstance, len(items))
+	objects := make(map[types.UID]func() (manifest.Set, error), len(items))
+	for i := range items {
+		all[i] = &items[i]
+		objects[items[i].UID] = sync.OnceValues(func() (manifest.Set, error) { return r.observer.objectsOf(ctx, &items[i]) })
+	}
+	family := template.NewFamily(all, func(i *templatesv1.TemplateInstance) (manifest.Set, error) { return objects[i.UID]() })
+	family.Rendered = func(i *templatesv1.TemplateInstance) []manifest.ID { return r.results.get(i).ids }
+	return family, nil
+}
+
+// consult finds the successors of objects, of which data is a subset. The pass is repeated when the answer may
 // have changed. For an instance without children, its cost does not grow with the number of instances.
-func (p *pass) consultOthers(ctx context.Context, objects, data sets.Set[manifest.ID], except sets.Set[types.UID]) (otherInstances, error) {
-	version := p.results.subscribe(p.instance.Key())
-	current := p.currentView(ctx)
-	family := current.familyOf(p.instance)
+func (r *relatives) consult(ctx context.Context, objects, data sets.Set[manifest.ID], except sets.Set[types.UID]) (otherInstances, error) {
+	version := r.results.subscribe(r.instance.Key())
+	current := r.instances.currentView(ctx)
+	family := current.familyOf(r.instance)
 	var counted census
 	var err error
-	if p.hasChildren() || p.status.ChildBrake.Engaged {
-		counted, err = p.takeCensus(ctx, p.instance.UID, except)
+	if r.observer.hasChildren() || r.status.ChildBrake.Engaged {
+		counted, err = r.instances.takeCensus(ctx, r.instance.UID, except)
 	} else {
-		counted, err = p.census.get(version, family, current, func() (census, error) { return p.takeCensus(ctx, "", nil) })
+		counted, err = r.census.get(version, family, current, func() (census, error) { return r.instances.takeCensus(ctx, "", nil) })
 	}
 	if err != nil {
 		return otherInstances{}, err
 	}
 
-	out := counted.describe(family, p.instance)
-	if p.rootIsDeleted(ctx, p.instance) { // that asks for the deletions
+	out := counted.describe(family, r.instance)
+	if r.instances.rootIsDeleted(ctx, r.instance) { // that asks for the deletions
 		out.Unrendered = ""
 	}
 
 	// The successors are read last, so that they include those of every result that the census has counted.
 	out.successors = map[manifest.ID]string{}
 	for id := range objects {
-		for _, key := range p.results.renderersOf(id) {
+		for _, key := range r.results.renderersOf(id) {
 			other := current.instance(key)
 			if other == nil || !isActive(other, except) || current.resultOf(other).uid == "" {
 				continue
@@ -84,23 +117,23 @@ type instanceView struct {
 }
 
 // currentView reads each entry when it is needed.
-func (r *reconciler) currentView(ctx context.Context) instanceView {
+func (c instanceCache) currentView(ctx context.Context) instanceView {
 	return instanceView{
-		instance: func(key string) *templatesv1.TemplateInstance { return r.cachedInstance(ctx, key) },
-		result:   r.results.byInstanceKey,
-		lastMove: r.results.lastMoveTime(),
+		instance: func(key string) *templatesv1.TemplateInstance { return c.get(ctx, key) },
+		result:   c.results.byInstanceKey,
+		lastMove: c.results.lastMoveTime(),
 		template: func(key client.ObjectKey) templatesv1.ObservedTemplate {
 			var t templatesv1.Template
-			_ = r.client.Get(ctx, key, &t, client.UnsafeDisableDeepCopy) // a missing Template has the zero version
+			_ = c.client.Get(ctx, key, &t, client.UnsafeDisableDeepCopy) // a missing Template has the zero version
 			return versionOf(&t)
 		},
 	}
 }
 
 // snapshotView returns the instances and the results of one moment.
-func (r *reconciler) snapshotView(ctx context.Context) (instanceView, map[string]*templatesv1.TemplateInstance, error) {
-	results, lastMove := r.results.snapshot()
-	items, err := r.instances(ctx)
+func (c instanceCache) snapshotView(ctx context.Context) (instanceView, map[string]*templatesv1.TemplateInstance, error) {
+	results, lastMove := c.results.snapshot()
+	items, err := c.list(ctx)
 	if err != nil {
 		return instanceView{}, nil, err
 	}
@@ -109,7 +142,7 @@ func (r *reconciler) snapshotView(ctx context.Context) (instanceView, map[string
 		instances[items[i].Key()] = &items[i]
 	}
 	var list templatesv1.TemplateList
-	if err := r.client.List(ctx, &list, client.UnsafeDisableDeepCopy); err != nil {
+	if err := c.client.List(ctx, &list, client.UnsafeDisableDeepCopy); err != nil {
 		return instanceView{}, nil, err
 	}
 	versions := map[client.ObjectKey]templatesv1.ObservedTemplate{}

@@ -6,8 +6,6 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/util/sets"
 
 	"zaentrum.io/zae/internal/kube/lastwrite"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -15,43 +13,24 @@ import (
 
 // release removes the instance's fields from a live object, unless it now owns that as a whole. A teardown also keeps those
 // whose removal the cluster refuses.
-func (p *pass) release(ctx context.Context, live manifest.Object) error {
-	live, err := p.withManagedFields(ctx, live)
+func (po *partialOwner) release(ctx context.Context, desired *render, live manifest.Object) error {
+	live, err := po.withManagedFields(ctx, live)
 	if err != nil {
 		return err
 	}
 	id := live.QualifiedID()
-	written, refusal, err := p.cluster.Patch(ctx, live, p.fieldOwner().Release(live, slices.Contains(p.ids, id)))
+	written, refusal, err := po.applier.patch(ctx, live, fieldOwnerOf(po.instance).Release(live, slices.Contains(desired.ids, id)))
 	if err != nil {
 		return err
 	}
 	if refusal == nil {
-		p.state.patched[id] = appliedFields{Write: lastwrite.Of(written.Unstructured())}
+		po.history.patched[id] = appliedFields{Write: lastwrite.Of(written.Unstructured())}
 		return nil
 	}
-	if p.instance.DeletionTimestamp == nil {
+	if po.instance.DeletionTimestamp == nil {
 		return errors.New(refusal.String())
 	}
-	p.event(corev1.EventTypeWarning, "ReleaseRefused", "left the fields in place: "+refusal.String())
-	_, _, err = p.cluster.Patch(ctx, live, p.fieldOwner().Release(live, true))
+	po.events.record(corev1.EventTypeWarning, "ReleaseRefused", "left the fields in place: "+refusal.String())
+	_, _, err = po.applier.patch(ctx, live, fieldOwnerOf(po.instance).Release(live, true))
 	return err
-}
-
-// listPartial returns the objects that have fields of the instance, from the API server. After an error, it still
-// lists the other scopes.
-func (p *pass) listPartial(ctx context.Context, scopes inventory) (objects manifest.Set, firstErr error) {
-	seen := sets.New[manifest.ID]()
-	for _, s := range sorted(partialScopes(scopes)) {
-		items, err := p.listLive(ctx, s)
-		if firstErr == nil && !meta.IsNoMatchError(err) {
-			firstErr = err
-		}
-		for _, u := range items {
-			if o := (manifest.Object{Tree: u.Object}); !seen.Has(o.QualifiedID().Unversioned()) {
-				seen.Insert(o.QualifiedID().Unversioned())
-				objects = append(objects, o)
-			}
-		}
-	}
-	return objects, firstErr
 }

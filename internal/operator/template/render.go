@@ -21,37 +21,105 @@ import (
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/render/worker"
+	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/template"
 )
 
-func (r *reconciler) checkTrusted(what, namespace string) error {
-	if !slices.Contains(r.TemplateNamespaces, namespace) {
-		return fmt.Errorf("%s is outside the template namespaces (%s); see --template-namespace", what, strings.Join(r.TemplateNamespaces, ", "))
+// render is the desired state of an instance. That of a retirement or a teardown has no parameters and no objects.
+type render struct {
+	template   *templatesv1.Template // empty if it does not exist
+	ignored    ignore.Fields
+	parameters *template.Parameters
+	random     template.Random
+
+	// ids identifies all objects to own as a whole, and objects holds those that can be applied. An object that is
+	// withheld stays in ids, so that it is not pruned.
+	ids     []manifest.ID
+	objects manifest.Set
+	partial manifest.Set // the objects of which to own only fields
+}
+
+func (r *render) count() int { return len(r.ids) + len(r.partial) }
+
+func (r *render) scopes() inventory { return inventoryOf(r.ids).Union(partialInventoryOf(r.partial)) }
+
+// withhold excludes the matching objects from the apply, and reports whether there were any.
+func (r *render) withhold(matches func(manifest.Object) bool) bool {
+	before := len(r.objects)
+	r.objects = slices.DeleteFunc(slices.Clone(r.objects), matches)
+	return len(r.objects) < before
+}
+
+// renderer renders the Template of one instance.
+type renderer struct {
+	engine             template.Renderer
+	client             client.Reader
+	instances          instanceCache
+	subscriber         *subscriber
+	events             *eventLog
+	telemetry          *telemetry.Templates
+	templateNamespaces []string
+	now                func() time.Time
+
+	rendering *rendering
+	chart     *fetchedChart
+	drift     *driftBackoff
+
+	instance *templatesv1.TemplateInstance
+	template *templatesv1.Template
+	ignored  ignore.Fields
+	loadErr  error // why the Template cannot be rendered
+}
+
+func (r *reconciler) newRenderer(ctx context.Context, instance *templatesv1.TemplateInstance, state *instanceState, events *eventLog) *renderer {
+	out := &renderer{
+		engine:             r.Renderer,
+		client:             r.client,
+		instances:          r.instances,
+		subscriber:         state.subscriber,
+		events:             events,
+		telemetry:          r.Telemetry,
+		templateNamespaces: r.TemplateNamespaces,
+		now:                r.Now,
+		rendering:          &state.rendered,
+		chart:              &state.chart,
+		drift:              &state.drift,
+		instance:           instance,
+		template:           &templatesv1.Template{},
+	}
+	out.loadErr = out.loadTemplate(ctx)
+	return out
+}
+
+func (r *renderer) checkTrusted(what, namespace string) error {
+	if !slices.Contains(r.templateNamespaces, namespace) {
+		return fmt.Errorf("%s is outside the template namespaces (%s); see --template-namespace", what, strings.Join(r.templateNamespaces, ", "))
 	}
 	return nil
 }
 
-func (p *pass) loadTemplate(ctx context.Context) error {
-	key := p.instance.TemplateKey()
-	if err := p.checkTrusted("Template/"+key.String(), key.Namespace); err != nil {
+func (r *renderer) loadTemplate(ctx context.Context) error {
+	key := r.instance.TemplateKey()
+	if err := r.checkTrusted("Template/"+key.String(), key.Namespace); err != nil {
 		return err
 	}
-	err := p.client.Get(ctx, key, &p.template)
+	err := r.client.Get(ctx, key, r.template)
 	if apierrors.IsNotFound(err) {
-		return fmt.Errorf("%w%s", err, template.DidYouMean(key.Name, p.templateNames(ctx, key.Namespace)))
+		return fmt.Errorf("%w%s", err, template.DidYouMean(key.Name, r.templateNames(ctx, key.Namespace)))
 	}
 	if err != nil {
 		return err
 	}
-	ignored, err := ignore.Parse(p.template.Spec.IgnoreFields)
+
+	ignored, err := ignore.Parse(r.template.Spec.IgnoreFields)
 	if err != nil {
 		return fmt.Errorf("ignoreFields: %w", err)
 	}
-	p.ignored = ignored
+	r.ignored = ignored
 	return nil
 }
 
-func (r *reconciler) templateNames(ctx context.Context, namespace string) (names []string) {
+func (r *renderer) templateNames(ctx context.Context, namespace string) (names []string) {
 	var list templatesv1.TemplateList
 	_ = r.client.List(ctx, &list, client.InNamespace(namespace), client.UnsafeDisableDeepCopy) // fails only on shutdown
 	for i := range list.Items {
@@ -60,11 +128,16 @@ func (r *reconciler) templateNames(ctx context.Context, namespace string) (names
 	return names
 }
 
-func (p *pass) source() cachedSource { return cachedSource{p.state.subscriber, p.TemplateNamespaces} }
+// nothing returns the empty render, which has only the Template and its ignoreFields.
+func (r *renderer) nothing() *render { return &render{template: r.template, ignored: r.ignored} }
 
-func (p *pass) resolve(ctx context.Context) (err error) {
-	p.parameters, err = template.Resolve(ctx, p.source(), &p.template, p.instance)
-	return because("InvalidParameters", err)
+func (r *renderer) source() cachedSource { return cachedSource{r.subscriber, r.templateNamespaces} }
+
+// resolve reads the parameters. From then on, events and the status are redacted with them.
+func (r *renderer) resolve(ctx context.Context) (*template.Parameters, error) {
+	parameters, err := template.Resolve(ctx, r.source(), r.template, r.instance)
+	r.events.parameters = parameters
+	return parameters, because("InvalidParameters", err)
 }
 
 // rendering is the result of the last render. Reusing it also keeps random functions from causing an update loop.
@@ -85,57 +158,81 @@ type rendering struct {
 // inputs is rendered immediately.
 const brokenRetry = 10 * time.Minute
 
-// render sets p.desired, p.ids and p.partial.desired.
-func (p *pass) render(ctx context.Context) error {
-	last := &p.state.rendered
-	inputs := object.Hash([]any{p.template.Spec, p.instance.Generation, p.instance.Labels, p.parameters.Sensitive(), p.parameters.Lossless()})
-	retryDue := last.err != nil && !p.Now().Before(last.retryAt)
+// render reuses the last rendering if its inputs are unchanged.
+func (r *renderer) render(ctx context.Context, parameters *template.Parameters) (*render, error) {
+	last := r.rendering
+	inputs := object.Hash([]any{r.template.Spec, r.instance.Generation, r.instance.Labels, parameters.Sensitive(), parameters.Lossless()})
+	retryDue := last.err != nil && !r.now().Before(last.retryAt)
 	if inputs != last.inputs || retryDue {
-		next := p.newRendering(ctx, inputs)
+		next := r.newRendering(ctx, parameters, inputs)
 		if !bytes.Equal(next.objects, last.objects) {
-			p.state.drift = driftBackoff{}
+			*r.drift = driftBackoff{}
 		}
 		*last = next
 	}
 	if last.err != nil {
-		return last.err
+		return nil, last.err
 	}
+
 	var objects manifest.Set
 	if err := json.Unmarshal(last.objects, &objects); err != nil {
-		return err
+		return nil, err
 	}
-	p.desired, p.partial.desired = template.SplitPartial(objects)
-	p.ids = template.QualifiedIDs(p.desired)
-	p.preserveLiveValues()
-	return p.checkChildren(ctx)
+	desired := &render{template: r.template, ignored: r.ignored, parameters: parameters, random: last.random}
+	desired.objects, desired.partial = template.SplitPartial(objects)
+	desired.ids = template.QualifiedIDs(desired.objects)
+	if err := r.checkChildren(ctx, desired); err != nil {
+		return nil, err
+	}
+	return desired, nil
 }
 
-func (p *pass) newRendering(ctx context.Context, inputs string) rendering {
-	objects, random, err := p.renderObjects(ctx)
+// redrawIfStale draws new random values if the last rendering would bring back a removed key or its checksum. The pass must
+// then end. Otherwise it records the keys that the rendering is used with.
+func (r *renderer) redrawIfStale(ctx context.Context, desired *render, keys liveKeys) (redrawn bool) {
+	last := r.rendering
+	outdated := last.keys != "" && last.keys != keys.digest && last.random.HasFieldsOutsideKeys()
+	if outdated {
+		*r.drift = driftBackoff{} // following a new key is not a correction of drift
+	}
+	if outdated || last.wouldRestoreKey(keys.secrets) {
+		*last = r.newRendering(ctx, desired.parameters, last.inputs)
+		return true
+	}
+
+	last.keys = keys.digest
+	if keys.resolved != nil {
+		last.differing = keys.resolved.Differing()
+	}
+	return false
+}
+
+func (r *renderer) newRendering(ctx context.Context, parameters *template.Parameters, inputs string) rendering {
+	objects, random, err := r.renderObjects(ctx, parameters)
 	if err != nil {
-		failed := rendering{inputs: inputs, err: err, admitted: p.renderAdmitted(ctx)}
+		failed := rendering{inputs: inputs, err: err, admitted: r.renderAdmitted(ctx, parameters)}
 		if _, overrun := errors.AsType[*worker.Overrun](err); overrun || fault.CodeOf(err) == fault.Invalid {
-			failed.retryAt = p.Now().Add(brokenRetry)
+			failed.retryAt = r.now().Add(brokenRetry)
 		}
 		return failed
 	}
 	return rendering{inputs: inputs, objects: objects, random: random, written: sets.New[manifest.ID](), checked: sets.New[string]()}
 }
 
-func (p *pass) renderObjects(ctx context.Context) ([]byte, template.Random, error) {
+func (r *renderer) renderObjects(ctx context.Context, parameters *template.Parameters) ([]byte, template.Random, error) {
 	start := time.Now()
-	renderer := p.Renderer
-	charts := &instanceCharts{shared: p.Renderer.Charts, deployed: p.status.ChartDigest}
-	renderer.Charts = charts
-	objects, random, err := renderer.Render(ctx, p.source(), &p.template, p.instance, p.parameters)
-	p.state.chart = charts.fetched // the chart's warning and the metric also cover a failed render
-	p.Telemetry.Rendered(time.Since(start), err)
+	engine := r.engine
+	charts := &instanceCharts{shared: engine.Charts, deployed: r.instance.Status.ChartDigest}
+	engine.Charts = charts
+	objects, random, err := engine.Render(ctx, r.source(), r.template, r.instance, parameters)
+	*r.chart = charts.fetched // the chart's warning and the metric also cover a failed render
+	r.telemetry.Rendered(time.Since(start), err)
 	if err != nil {
 		return nil, nil, err
 	}
 	for _, o := range objects {
 		if !template.IsPartial(o) {
-			p.mark(o, random)
+			mark(o, r.instance, r.template.Spec, random)
 		}
 	}
 	encoded, err := json.Marshal(objects)
@@ -143,13 +240,13 @@ func (p *pass) renderObjects(ctx context.Context) ([]byte, template.Random, erro
 }
 
 // checkChildren refuses instances that would never be reconciled, be nested too deeply or form a cycle.
-func (p *pass) checkChildren(ctx context.Context) error {
-	lineage := sync.OnceValue(func() []string { return p.lineage(ctx, p.instance) })
-	for _, id := range p.ids {
+func (r *renderer) checkChildren(ctx context.Context, desired *render) error {
+	lineage := sync.OnceValue(func() []string { return r.instances.lineage(ctx, r.instance) })
+	for _, id := range desired.ids {
 		if id.GVK() != instanceKind {
 			continue
 		}
-		if err := p.checkTrusted(id.String(), id.Namespace); err != nil {
+		if err := r.checkTrusted(id.String(), id.Namespace); err != nil {
 			return err
 		}
 		if err := template.CheckNesting(lineage(), id.Key()); err != nil {
@@ -157,38 +254,4 @@ func (p *pass) checkChildren(ctx context.Context) error {
 		}
 	}
 	return nil
-}
-
-// lineageOf returns the keys of an instance and its ancestors, root first. find returns nil for a missing instance.
-func lineageOf(instance *templatesv1.TemplateInstance, find func(key string) *templatesv1.TemplateInstance) []string {
-	keys := []string{instance.Key()}
-	for instance != nil && instance.Parent() != "" && len(keys) <= templatesv1.MaxDepth {
-		keys = slices.Insert(keys, 0, instance.Parent())
-		instance = find(instance.Parent())
-	}
-	return keys
-}
-
-// cachedInstance returns nil if the instance does not exist. The result must not be modified.
-func (r *reconciler) cachedInstance(ctx context.Context, key string) *templatesv1.TemplateInstance {
-	var instance templatesv1.TemplateInstance
-	if key == "" || r.client.Get(ctx, parseKey(key), &instance, client.UnsafeDisableDeepCopy) != nil {
-		return nil
-	}
-	return &instance
-}
-
-// lineage reads an instance's ancestors from the cache.
-func (r *reconciler) lineage(ctx context.Context, instance *templatesv1.TemplateInstance) []string {
-	return lineageOf(instance, func(key string) *templatesv1.TemplateInstance { return r.cachedInstance(ctx, key) })
-}
-
-func (r *reconciler) rootIsDeleted(ctx context.Context, instance *templatesv1.TemplateInstance) bool {
-	root := r.cachedInstance(ctx, r.lineage(ctx, instance)[0])
-	return root != nil && root.DeletionTimestamp != nil
-}
-
-func parseKey(key string) client.ObjectKey {
-	namespace, name, _ := strings.Cut(key, "/")
-	return client.ObjectKey{Namespace: namespace, Name: name}
 }

@@ -1,7 +1,6 @@
 package template
 
 import (
-	"bytes"
 	"maps"
 	"reflect"
 	"slices"
@@ -212,73 +211,4 @@ func (r *results) wakeWaiters() {
 		r.wake(key)
 	}
 	clear(r.waiters)
-}
-
-func (p *pass) publish() {
-	p.result.uid = p.instance.UID
-	p.result.generation = p.instance.Generation
-	p.result.template = versionOf(&p.template)
-	p.result.retired = p.instance.Retired()
-	p.results.publish(p.instance.Key(), p.result, p.start)
-}
-
-func versionOf(t *templatesv1.Template) templatesv1.ObservedTemplate {
-	return templatesv1.ObservedTemplate{UID: t.UID, Generation: t.Generation}
-}
-
-// publishRendered precedes the first write, so that no child acts on its new spec while a sibling still has the old one.
-func (p *pass) publishRendered() {
-	prunes := !p.instance.Spec.Suspend
-	objects := p.state.rendered.objects
-	if prunes != p.result.prunes || p.result.retired || !bytes.Equal(objects, p.result.objects) {
-		p.result.progress = rendered
-		p.result.children = nil
-		p.result.unwritten = ""
-	}
-	p.result.objects = objects
-	p.result.ids = p.ids
-	p.result.outdated = false
-	p.result.prunes = prunes
-	p.publish()
-}
-
-// publishApplied records which versions of its children the instance has written.
-func (p *pass) publishApplied(written manifest.Set) {
-	p.result.children = map[string]childVersion{}
-	for _, o := range written {
-		child := o.Unstructured()
-		p.result.children[o.QualifiedID().Key()] = childVersion{child.GetUID(), child.GetGeneration()}
-	}
-	p.result.unwritten = p.firstUnwrittenChild()
-	p.childrenPublished = true
-	p.result.progress = max(p.result.progress, applied)
-	p.publish()
-}
-
-func (p *pass) firstUnwrittenChild() string {
-	for _, id := range p.ids {
-		if _, written := p.result.children[id.Key()]; template.IsInstance(id) && !written {
-			return id.Key()
-		}
-	}
-	return ""
-}
-
-// publishOutcome completes the result of a pass that ended with err.
-func (p *pass) publishOutcome(err error) {
-	if p.ids == nil { // nothing was rendered
-		p.result.outdated = err != nil
-		p.result.prunes = false
-		p.result.children = nil
-		p.result.unwritten = ""
-	} else if !p.childrenPublished && p.result.prunes {
-		p.result.children = nil
-		p.result.unwritten = p.firstUnwrittenChild()
-	}
-	p.result.progress = finished
-	last := p.results.get(p.instance)
-	p.publish()
-	if parent := p.instance.Parent(); parent != "" && !reflect.DeepEqual(last.obsolete, p.result.obsolete) {
-		p.wake(parent)
-	}
 }

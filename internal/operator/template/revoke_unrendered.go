@@ -15,15 +15,15 @@ import (
 const parameterRevokeOnly = "revokeOnly"
 
 // renderAdmitted returns the objects of that second render, or nil. They are never applied.
-func (p *pass) renderAdmitted(ctx context.Context) manifest.Set {
-	if _, declared := p.parameters.Values[parameterRevokeOnly]; !declared {
+func (r *renderer) renderAdmitted(ctx context.Context, resolved *template.Parameters) manifest.Set {
+	if _, declared := resolved.Values[parameterRevokeOnly]; !declared {
 		return nil
 	}
 
-	parameters := *p.parameters
+	parameters := *resolved
 	parameters.Values = maps.Clone(parameters.Values)
 	parameters.Values[parameterRevokeOnly] = true
-	objects, _, err := p.Renderer.Render(ctx, p.source(), &p.template, p.instance, &parameters)
+	objects, _, err := r.engine.Render(ctx, r.source(), r.template, r.instance, &parameters)
 	if err != nil { // the status reports the first failure
 		return nil
 	}
@@ -31,19 +31,20 @@ func (p *pass) renderAdmitted(ctx context.Context) manifest.Set {
 }
 
 // revokeUnrendered removes the members and destinations that the second render lacks. It adds, creates and deletes nothing.
-func (p *pass) revokeUnrendered(ctx context.Context, scopes inventory) {
+func (p *pass) revokeUnrendered(ctx context.Context, nothing *render, scopes inventory) {
 	admitted := p.state.rendered.admitted
 	if len(admitted) == 0 || p.instance.Spec.Suspend {
 		return
 	}
-	if _, err := p.observeListable(ctx, scopes, p.listCached); err != nil { // the failed instance is retried
+	observed, _, err := p.observer.observeListable(ctx, nothing, scopes, p.observer.cached(nothing))
+	if err != nil { // the failed instance is retried
 		return
 	}
 
-	owned := byUnversionedID(p.observed.Owned)
+	owned := byUnversionedID(observed.Owned)
 	for _, want := range admitted {
 		if live, exists := owned[want.QualifiedID().Unversioned()]; exists && template.IsProject(live) {
-			p.narrowProject(ctx, live, want)
+			p.writer.access.narrowProject(ctx, nothing.ignored, live, want)
 		}
 	}
 }

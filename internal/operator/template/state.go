@@ -19,12 +19,11 @@ import (
 type instanceState struct {
 	uid        types.UID
 	subscriber *subscriber
-	cluster    *apply.Cluster
+	writes     apply.History
 	lastWrite  lastwrite.Write
 	rendered   rendering
 	chart      fetchedChart // of rendered
-	patched    map[manifest.ID]appliedFields
-	records    map[manifest.ID]fieldRecord
+	fields     fieldHistory
 	drift      driftBackoff
 	timers     prune.Timers
 	brake      templatesv1.BrakeStatus // a copy, in case the status is lost
@@ -44,17 +43,15 @@ func (r *reconciler) stateOf(instance *templatesv1.TemplateInstance) *instanceSt
 	}
 	r.forget(key)
 	s := &instanceState{
-		uid:     instance.UID,
-		loadBy:  r.Now().Add(loadGrace),
-		patched: map[manifest.ID]appliedFields{},
-		records: map[manifest.ID]fieldRecord{},
+		uid:    instance.UID,
+		loadBy: r.Now().Add(loadGrace),
+		fields: fieldHistory{patched: map[manifest.ID]appliedFields{}, records: map[manifest.ID]fieldRecord{}},
 		subscriber: r.watches.newSubscriber(func(changed scope) {
 			if !changed.owned {
 				r.results.noteEvent(key.String())
 			}
 			r.wake(key.String())
 		}),
-		cluster: &apply.Cluster{Live: r.live, Client: r.client, FieldManager: Name, OwnerLabel: templatesv1.LabelOwner},
 	}
 	r.states.Store(key, s)
 	return s

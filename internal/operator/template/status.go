@@ -8,8 +8,6 @@ import (
 	"strings"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -17,9 +15,7 @@ import (
 	"zaentrum.io/zae/internal/base/display"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/apply"
-	"zaentrum.io/zae/internal/kube/lastwrite"
 	"zaentrum.io/zae/internal/kube/manifest"
-	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/template"
 )
@@ -34,8 +30,25 @@ const (
 // loadGrace is how long an unchanged instance keeps its status while a restarted controller loads caches and charts.
 const loadGrace = 30 * time.Second
 
+// statusReport describes the outcome of a pass in the status that is to be stored.
+type statusReport struct {
+	*templatesv1.TemplateInstanceStatus
+
+	events    *eventLog
+	failures  *failureSet
+	access    *accessRevoker
+	result    *result
+	rendering *rendering
+	chart     *fetchedChart
+
+	instance     *templatesv1.TemplateInstance
+	template     *templatesv1.Template
+	showMessages bool
+	now          func() time.Time
+}
+
 // report writes the outcome of a pass to the status. It returns the delay before a retry, or 0 if none is needed.
-func (p *pass) report(ctx context.Context, err error) time.Duration {
+func (p *pass) report(ctx context.Context, err error, heldData *templatesv1.HeldPrune) time.Duration {
 	if errors.Is(err, errFinalized) || errors.Is(err, errPostponed) || ctx.Err() != nil {
 		return 0
 	}
@@ -47,20 +60,20 @@ func (p *pass) report(ctx context.Context, err error) time.Duration {
 	switch {
 	case isWaiting:
 		if keepsStatus := p.Now().Before(p.state.loadBy); !keepsStatus {
-			p.setPhase(templatesv1.PhasePending, "Waiting", waiting.Error())
+			p.status.setPhase(templatesv1.PhasePending, "Waiting", waiting.Error())
 		}
 		if p.instance.DeletionTimestamp == nil { // these retries read only caches
 			limit = min(limit, failedPullTTL/2)
 		}
 	case err != nil && !isConflict(err):
-		p.setPhase(templatesv1.PhaseFailed, reasonOf(err), err.Error()+hintFor(err)+p.serverReason(err))
+		p.status.setPhase(templatesv1.PhaseFailed, reasonOf(err), err.Error()+hintFor(err)+p.status.serverReason(err))
 	}
 
 	if !isTransient(err) {
-		p.addOutstanding()
+		p.status.addOutstanding(p.pruner.last, heldData)
 	}
 
-	writeErr := p.writeStatus(ctx)
+	writeErr := p.store.writeStatus(ctx)
 	if writeErr != nil && !isConflict(writeErr) {
 		p.Log.Error("cannot write the status", "instance", p.instance.Key(), telemetry.KeyError, writeErr)
 	}
@@ -73,30 +86,29 @@ func (p *pass) report(ctx context.Context, err error) time.Duration {
 	return 0
 }
 
-// addOutstanding adds what remains to be removed to the status, whatever its phase.
-func (p *pass) addOutstanding() {
-	s := p.status
-	if p.heldData != nil && s.HeldPrune == nil {
+// addOutstanding adds what remains to be removed to the status, whatever its phase. heldData is the data of the
+// children that the instance holds, or nil.
+func (s *statusReport) addOutstanding(pruned pruning, heldData *templatesv1.HeldPrune) {
+	if heldData != nil && s.HeldPrune == nil {
 		if s.Phase == templatesv1.PhaseReady {
-			p.setHeld(p.heldData)
+			s.setHeld(pruned, heldData)
 		} else {
-			p.extendMessage("; " + p.describeApproval(p.heldData))
-			p.addHeld(p.heldData)
+			s.extendMessage("; " + s.describeApproval(pruned, heldData))
+			s.addHeld(heldData)
 		}
 	}
-	s.Kept = p.pruned.Kept(maxListed)
-	access := p.describeRemainingAccess()
+	s.Kept = pruned.Kept(maxListed)
+	access := s.describeRemainingAccess(pruned)
 	s.AccessRemains = access != ""
-	p.extendMessage(access + p.describeStaying())
+	s.extendMessage(access + s.describeStaying(pruned))
 }
 
 // extendMessage appends to the message and its copies in the conditions. It shortens the message to make room.
-func (p *pass) extendMessage(suffix string) {
+func (s *statusReport) extendMessage(suffix string) {
 	if suffix == "" {
 		return
 	}
-	s := p.status
-	extended := display.Truncate(p.redact(s.Message), max(maxMessage-len(suffix), maxMessage/2)) + suffix
+	extended := display.Truncate(s.events.redact(s.Message), max(maxMessage-len(suffix), maxMessage/2)) + suffix
 	for i := range s.Conditions {
 		if s.Conditions[i].Message == s.Message {
 			s.Conditions[i].Message = extended
@@ -118,81 +130,80 @@ func hintFor(err error) string {
 }
 
 // serverReason returns the API server's message for a failed request, unless it could quote a Secret or adds nothing.
-func (p *pass) serverReason(err error) string {
+func (s *statusReport) serverReason(err error) string {
 	message := apply.ServerMessage(err)
 	_, described := apply.MissingPermission(err)
 	addsNothing := message == "" || described || strings.Contains(err.Error(), message)
-	if addsNothing || !p.cluster.ShowMessages {
+	if addsNothing || !s.showMessages {
 		return ""
 	}
 	return ": " + message
 }
 
 // setPhase replaces everything in the status that describes the previous pass.
-func (p *pass) setPhase(phase templatesv1.Phase, reason, message string) {
-	if p.instance.DeletionTimestamp != nil {
+func (s *statusReport) setPhase(phase templatesv1.Phase, reason, message string) {
+	if s.instance.DeletionTimestamp != nil {
 		phase = templatesv1.PhaseDeleting
 	}
-	if warning := p.state.chart.warning; warning != "" && phase != templatesv1.PhaseDeleting {
+	if warning := s.chart.warning; warning != "" && phase != templatesv1.PhaseDeleting {
 		message += "; " + warning
 	}
-	s := p.status
 	s.Phase = phase
 	s.Message = message
 	s.MessageRoutine = false
-	s.ObservedGeneration = p.instance.Generation
-	s.ObservedTemplate = versionOf(&p.template)
+	s.ObservedGeneration = s.instance.Generation
+	s.ObservedTemplate = versionOf(s.template)
 	s.AccessRemains = false
 	s.Plan = nil
 	s.HeldPrune = nil
 	s.PendingPrune = nil
 	s.Kept = nil
 	s.Conditions = nil
-	p.setFailures()
-	p.addCondition(templatesv1.ConditionReady, phase == templatesv1.PhaseReady, reason)
+	s.setFailures()
+	s.addCondition(templatesv1.ConditionReady, phase == templatesv1.PhaseReady, reason)
 	switch {
 	case phase == templatesv1.PhaseFailed, reason == templatesv1.ConditionPruneHeld:
-		p.addCondition(templatesv1.ConditionStalled, true, reason)
+		s.addCondition(templatesv1.ConditionStalled, true, reason)
 	case phase == templatesv1.PhasePending:
-		p.addCondition(templatesv1.ConditionReconciling, true, reason)
+		s.addCondition(templatesv1.ConditionReconciling, true, reason)
 	}
 }
 
 // addCondition adds a condition with the status's message, and returns it.
-func (p *pass) addCondition(kind string, value bool, reason string) *metav1.Condition {
+func (s *statusReport) addCondition(kind string, value bool, reason string) *metav1.Condition {
 	c := metav1.Condition{
 		Type:               kind,
 		Status:             metav1.ConditionFalse,
 		Reason:             reason,
-		Message:            p.status.Message,
-		ObservedGeneration: p.instance.Generation,
-		LastTransitionTime: metav1.NewTime(p.Now()).Rfc3339Copy(),
+		Message:            s.Message,
+		ObservedGeneration: s.instance.Generation,
+		LastTransitionTime: metav1.NewTime(s.now()).Rfc3339Copy(),
 	}
 	if value {
 		c.Status = metav1.ConditionTrue
 	}
-	if old := meta.FindStatusCondition(p.instance.Status.Conditions, kind); old != nil && old.Status == c.Status {
+	if old := meta.FindStatusCondition(s.instance.Status.Conditions, kind); old != nil && old.Status == c.Status {
 		c.LastTransitionTime = old.LastTransitionTime
 	}
-	p.status.Conditions = append(p.status.Conditions, c)
-	return &p.status.Conditions[len(p.status.Conditions)-1]
+	s.Conditions = append(s.Conditions, c)
+	return &s.Conditions[len(s.Conditions)-1]
 }
 
 // setReady reports that the objects are applied. pending may be nil.
-func (p *pass) setReady(pending *templatesv1.PendingPrune) {
-	message := "applied " + countObjects(p.status.Objects)
-	if p.template.Spec.Sync == templatesv1.SyncOnce {
+func (s *statusReport) setReady(pruned pruning, pending *templatesv1.PendingPrune) {
+	message := "applied " + countObjects(s.Objects)
+	if s.template.Spec.Sync == templatesv1.SyncOnce {
 		message += " once; later changes and deletions are not reverted"
 	}
 
-	p.setPhase(templatesv1.PhaseReady, "Applied", message+p.describePending(pending))
-	p.status.MessageRoutine = pending == nil && p.state.chart.warning == ""
-	p.reportDifferingKeys()
-	p.setPending(pending)
+	s.setPhase(templatesv1.PhaseReady, "Applied", message+s.describePending(pruned, pending))
+	s.MessageRoutine = pending == nil && s.chart.warning == ""
+	s.reportDifferingKeys()
+	s.setPending(pending)
 }
 
 // setAppliedObjects lists objects in the status, for readers who have no permission to find them by label.
-func (p *pass) setAppliedObjects(live manifest.Set) {
+func (s *statusReport) setAppliedObjects(live manifest.Set) {
 	var names []string
 	for _, o := range live {
 		if id := o.QualifiedID(); !template.IsInstance(id) {
@@ -200,31 +211,31 @@ func (p *pass) setAppliedObjects(live manifest.Set) {
 		}
 	}
 	slices.Sort(names)
-	p.status.AppliedObjects = first(names, maxListed)
-	p.status.AppliedObjectsOmitted = len(names) - len(p.status.AppliedObjects)
+	s.AppliedObjects = first(names, maxListed)
+	s.AppliedObjectsOmitted = len(names) - len(s.AppliedObjects)
 }
 
 // setWaiting reports a wait that a watch event ends. pending may be nil.
-func (p *pass) setWaiting(message string, pending *templatesv1.PendingPrune) {
-	p.setPhase(templatesv1.PhasePending, "Waiting", message+p.describePending(pending))
-	p.setPending(pending)
+func (s *statusReport) setWaiting(pruned pruning, message string, pending *templatesv1.PendingPrune) {
+	s.setPhase(templatesv1.PhasePending, "Waiting", message+s.describePending(pruned, pending))
+	s.setPending(pending)
 }
 
-func (p *pass) setPending(pending *templatesv1.PendingPrune) {
-	p.status.PendingPrune = pending
+func (s *statusReport) setPending(pending *templatesv1.PendingPrune) {
+	s.PendingPrune = pending
 	if pending != nil {
-		p.addCondition(templatesv1.ConditionPrunePending, true, "GracePeriod")
+		s.addCondition(templatesv1.ConditionPrunePending, true, "GracePeriod")
 	}
 }
 
-func (p *pass) describePending(pending *templatesv1.PendingPrune) string {
+func (s *statusReport) describePending(pruned pruning, pending *templatesv1.PendingPrune) string {
 	if pending == nil {
 		return ""
 	}
 	data := describeData(&pending.Data)
 	switch {
-	case p.pruned.Blocker() != "":
-		return "; keeping " + data + untilRendered(p.pruned.Blocker())
+	case pruned.Blocker() != "":
+		return "; keeping " + data + untilRendered(pruned.Blocker())
 	case pending.BlockedBy != "":
 		return fmt.Sprintf("; deleting %s needs the approval of instance %s", data, pending.BlockedBy)
 	default:
@@ -236,23 +247,23 @@ func untilRendered(key string) string {
 	return " until instance " + key + " renders again, in case of a handover"
 }
 
-func (p *pass) setHeld(held *templatesv1.HeldPrune) {
-	p.setPhase(templatesv1.PhasePending, templatesv1.ConditionPruneHeld, p.describeApproval(held))
-	p.addHeld(held)
+func (s *statusReport) setHeld(pruned pruning, held *templatesv1.HeldPrune) {
+	s.setPhase(templatesv1.PhasePending, templatesv1.ConditionPruneHeld, s.describeApproval(pruned, held))
+	s.addHeld(held)
 }
 
-func (p *pass) addHeld(held *templatesv1.HeldPrune) {
-	p.addCondition(templatesv1.ConditionPruneHeld, true, "MassDeletion")
-	p.status.HeldPrune = held
+func (s *statusReport) addHeld(held *templatesv1.HeldPrune) {
+	s.addCondition(templatesv1.ConditionPruneHeld, true, "MassDeletion")
+	s.HeldPrune = held
 }
 
-func (p *pass) describeApproval(held *templatesv1.HeldPrune) string {
-	message := fmt.Sprintf("deleting %s needs approval: run zae template approve %s -n %s", countObjects(held.Count+held.Nested), p.instance.Name, p.instance.Namespace)
+func (s *statusReport) describeApproval(pruned pruning, held *templatesv1.HeldPrune) string {
+	message := fmt.Sprintf("deleting %s needs approval: run zae template approve %s -n %s", countObjects(held.Count+held.Nested), s.instance.Name, s.instance.Namespace)
 	if held.Data != nil {
 		message += "; this deletes " + describeData(held.Data)
 	}
-	if p.others.Unrendered != "" {
-		message += "; first correct instance " + p.others.Unrendered + ", because objects may have moved to it"
+	if pruned.others.Unrendered != "" {
+		message += "; first correct instance " + pruned.others.Unrendered + ", because objects may have moved to it"
 	}
 	return message
 }
@@ -264,45 +275,6 @@ func describeData(data *templatesv1.DataList) string {
 		text += fmt.Sprintf(" and %d more", more)
 	}
 	return text
-}
-
-// writeStatus stores the status if it has changed, and records an event for a new problem or a recovery.
-func (p *pass) writeStatus(ctx context.Context) error {
-	p.redactStatus()
-	shrinkStatus(p.status, statusRoom(p.instance))
-	before := p.instance.Status
-	after := p.status
-	if equality.Semantic.DeepEqual(&before, after) {
-		return nil
-	}
-	updated := p.instance.DeepCopy()
-	after.DeepCopyInto(&updated.Status)
-	if err := p.client.Status().Patch(ctx, updated, operator.OptimisticPatch(p.instance)); err != nil {
-		return patchError(err, "the status")
-	}
-	p.instance = updated
-	p.state.lastWrite = lastwrite.Of(updated)
-	switch {
-	case needsAttention(after) && after.Message != before.Message:
-		p.event(corev1.EventTypeWarning, after.Conditions[0].Reason, after.Message)
-	case after.PendingPrune != nil && after.Message != before.Message:
-		p.event(corev1.EventTypeWarning, templatesv1.ConditionPrunePending, after.Message)
-	case needsAttention(&before) && after.Phase == templatesv1.PhaseReady:
-		p.event(corev1.EventTypeNormal, "Recovered", after.Message)
-	}
-	return nil
-}
-
-func needsAttention(s *templatesv1.TemplateInstanceStatus) bool {
-	return s.Phase == templatesv1.PhaseFailed || s.HeldPrune != nil
-}
-
-// event records and logs an event.
-func (p *pass) event(kind, reason, message string) {
-	message = p.redact(message)
-	p.instance.SetGroupVersionKind(instanceKind)
-	p.shard.Events().Eventf(p.instance, nil, kind, reason, "Reconcile", "%s", message)
-	p.Log.Info(message, "instance", p.instance.Key(), "reason", reason)
 }
 
 func first[S ~[]E, E any](items S, n int) S { return items[:min(len(items), n)] }

@@ -9,9 +9,10 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
+	"zaentrum.io/zae/internal/kube/apply/ignore"
 	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/template"
 )
@@ -20,25 +21,25 @@ import (
 // owns but no longer renders.
 type takeover struct {
 	template.Ownership
-	pass      *pass
+	instance  *templatesv1.TemplateInstance
+	ignored   ignore.Fields
 	view      func() (instanceView, error) // the same throughout the pass
 	managers  *sync.Map                    // manifest.ID to string
 	namespace func(name string) (*corev1.Namespace, error)
 }
 
-func (p *pass) newTakeover(ctx context.Context) takeover {
-	familyOf := func(root string) string { return template.FamilyOf(root, p.cachedInstance(ctx, root)) }
+func newTakeover(ctx context.Context, instance *templatesv1.TemplateInstance, ignored ignore.Fields, instances instanceCache, namespaces *namespaceReader) takeover {
+	familyOf := func(root string) string { return template.FamilyOf(root, instances.get(ctx, root)) }
+	inFamily := func(root string) bool { return familyOf(root) == familyOf(instances.lineage(ctx, instance)[0]) }
 	return takeover{
-		Ownership: template.Ownership{InFamily: func(root string) bool { return familyOf(root) == familyOf(p.root()) }},
-		pass:      p,
+		Ownership: template.Ownership{InFamily: inFamily},
+		instance:  instance,
+		ignored:   ignored,
 		managers:  new(sync.Map),
-		namespace: func(name string) (*corev1.Namespace, error) {
-			namespace := &corev1.Namespace{}
-			return namespace, p.live.Get(ctx, client.ObjectKey{Name: name}, namespace)
-		},
+		namespace: func(name string) (*corev1.Namespace, error) { return namespaces.get(ctx, name) },
 		view: sync.OnceValues(func() (instanceView, error) {
-			p.results.subscribe(p.instance.Key())
-			view, _, err := p.snapshotView(ctx)
+			instances.results.subscribe(instance.Key())
+			view, _, err := instances.snapshotView(ctx)
 			return view, err
 		}),
 	}
@@ -56,7 +57,7 @@ func (t takeover) Adopts(owner apply.Owner, m metav1.Object) bool {
 	id := o.QualifiedID()
 	manager := template.ManagerOf(id, m)
 	t.managers.Store(id, manager)
-	mayKeepAccess := len(t.pass.ignored) > 0 && template.GrantsAccess(o) // in an ignored field
+	mayKeepAccess := len(t.ignored) > 0 && template.GrantsAccess(o) // in an ignored field
 	if o.IsData() || mayKeepAccess {
 		return false
 	}
@@ -105,7 +106,7 @@ func (t takeover) claimOf(ownerKey string, id manifest.ID) claim {
 	}
 
 	owner := view.instance(ownerKey)
-	if owner == nil || view.familyOf(owner) != view.familyOf(t.pass.instance) {
+	if owner == nil || view.familyOf(owner) != view.familyOf(t.instance) {
 		return claimKept
 	}
 	if owner.Retired() || owner.DeletionTimestamp != nil {

@@ -9,7 +9,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/kube/manifest"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/template/prune"
 )
 
@@ -20,76 +22,77 @@ import (
 var errFinalized = errors.New("the instance is finalized")
 
 // teardown removes the instance's objects stage by stage. It relies only on the recorded inventory, and lists from the
-// API server, since a lagging cache could leak an object.
-func (p *pass) teardown(ctx context.Context) error {
+// API server, since a lagging cache could leak an object. It needs the Template only for its ignoreFields, and can proceed
+// without them.
+func (p *pass) teardown(ctx context.Context, nothing *render) error {
 	p.result.obsolete = obsoleteData{}
-	scopes, err := p.recorded()
+	scopes, err := p.observer.recorded()
 	if err != nil {
 		return err
 	}
-	if p.keepData, err = p.deletedAsOrphan(ctx); err != nil {
+	keepData, err := p.store.deletedAsOrphan(ctx)
+	if err != nil {
 		return err
 	}
+	request := pruneRequest{mode: prune.TornDown, keepData: keepData}
 
-	_ = p.loadTemplate(ctx)   // only for its ignoreFields, without which the teardown can proceed
-	p.cluster.Isolate = false // a missing permission or an unavailable webhook is not a refusal
 	// Fields are released first. The error is checked last, so that it delays nothing else.
-	var releaseErr error
-	p.partial.obsolete, releaseErr = p.listPartial(ctx, scopes)
-	if err := p.pruneAll(ctx, prune.TornDown, nil, p.listLive); releaseErr == nil {
+	fields, releaseErr := p.observer.listPartial(ctx, scopes)
+	if _, _, err := p.pruneAll(ctx, nothing, request, nil, p.observer.listLive, fields); releaseErr == nil {
 		releaseErr = err
 	}
-	p.partial.obsolete = nil
 
-	list := p.listLive
-	if p.rootIsPruned(ctx) {
-		list = p.listBesidesDeletedData
+	list := p.observer.listLive
+	if p.instances.rootIsPruned(ctx, p.instance) {
+		list = p.observer.listBesidesDeletedData
 	}
-
 	for {
-		if err := p.pruneAll(ctx, prune.TornDown, scopes, list); err != nil {
+		observed, pruned, err := p.pruneAll(ctx, nothing, request, scopes, list, nil)
+		if err != nil {
 			return err
 		}
 		switch {
-		case len(p.observed.Owned) == 0 && releaseErr != nil:
+		case len(observed.Owned) == 0 && releaseErr != nil:
 			return releaseErr
-		case len(p.observed.Owned) == 0:
-			return p.finalize(ctx)
-		case slices.ContainsFunc(p.pruned.Decisions, prune.Decision.Removes):
+		case len(observed.Owned) == 0:
+			return p.finalize(ctx, request, pruned.family)
+		case slices.ContainsFunc(pruned.Decisions, prune.Decision.Removes):
 			continue
-		case p.pruned.Has(prune.Unsettled):
+		case pruned.Has(prune.Unsettled):
 			return waitingError("waiting for other instances, which may render the same data, to be reconciled")
-		case p.pruned.Has(prune.RelativeFailed):
-			return waitingError("keeping its data" + untilRendered(p.pruned.Blocker()))
+		case pruned.Has(prune.RelativeFailed):
+			return waitingError("keeping its data" + untilRendered(pruned.Blocker()))
 		default:
-			return waitingError("waiting for the finalizers of " + summarize(p.observed.Terminating))
+			return waitingError("waiting for the finalizers of " + summarize(observed.Terminating))
 		}
 	}
 }
 
-// pruneAll prunes the objects of an instance that renders nothing. It fails if a kind cannot be listed, but still revokes
-// access.
-func (p *pass) pruneAll(ctx context.Context, mode prune.Mode, scopes inventory, list lister) error {
-	listErr, err := p.observeListable(ctx, scopes, list)
+// pruneAll observes and prunes the objects of an instance that renders nothing, and releases its fields in partial. It fails
+// if a kind cannot be listed, but still revokes access.
+func (p *pass) pruneAll(ctx context.Context, nothing *render, request pruneRequest, scopes inventory, list lister, partial manifest.Set) (observation, pruning, error) {
+	observed, listErr, err := p.observer.observeListable(ctx, nothing, scopes, list)
 	if err != nil {
-		return err
+		return observation{}, pruning{}, err
 	}
-	err = p.prune(ctx, mode)
+	observed.partial = partialObjects{obsolete: partial}
+
+	pruned, err := p.pruner.prune(ctx, nothing, observed, request)
 	if listErr != nil {
-		return listErr
+		return observed, pruned, listErr
 	}
-	return err
+	return observed, pruned, err
 }
 
-func (p *pass) finalize(ctx context.Context) error {
-	if p.keepData { // otherwise the marker is garbage collected
-		if err := p.deleteCascadeMarker(ctx); err != nil {
+func (p *pass) finalize(ctx context.Context, request pruneRequest, family template.Family) error {
+	if request.keepData { // otherwise the marker is garbage collected
+		if err := p.store.deleteCascadeMarker(ctx); err != nil {
 			return err
 		}
-	} else if err := p.keys.deleteAll(ctx); err != nil {
+	} else if err := p.keys.deleteAll(ctx, family); err != nil {
 		return err
 	}
-	if err := p.deleteUnusedKeptRecord(ctx); err != nil {
+	if err := p.pruner.kept.deleteUnused(ctx, family); err != nil {
 		return err
 	}
 	if err := p.setFinalizer(ctx, p.instance, finalizerTeardown, false); err != nil {
@@ -107,7 +110,7 @@ func (r *reconciler) protectTemplate(ctx context.Context, req ctrl.Request) (ctr
 	if err := r.client.Get(ctx, req.NamespacedName, &tmpl); err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
-	users, err := r.instances(ctx, client.MatchingFields{indexTemplate: req.String()}, client.Limit(1))
+	users, err := r.instances.list(ctx, client.MatchingFields{indexTemplate: req.String()}, client.Limit(1))
 	if err != nil {
 		return ctrl.Result{}, err
 	}

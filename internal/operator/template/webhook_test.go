@@ -159,9 +159,8 @@ func TestViolation(t *testing.T) {
 		"deletion policy":               {nil, annotate(templatesv1.AnnotationDeletionPolicyCompat), false},
 	} {
 		before := (&fixture{ns: "ns"}).ref(instanceKind, "child")
-		p := pass{instance: &templatesv1.TemplateInstance{}}
-		p.template.Spec = templatesv1.TemplateSpec{Sync: templatesv1.SyncStrict, IgnoreFields: []string{"metadata.annotations"}}
-		p.mark(manifest.Object{Tree: before.Object}, nil)
+		spec := templatesv1.TemplateSpec{Sync: templatesv1.SyncStrict, IgnoreFields: []string{"metadata.annotations"}}
+		mark(manifest.Object{Tree: before.Object}, &templatesv1.TemplateInstance{}, spec, nil)
 		if tt.setup != nil {
 			tt.setup(before)
 		}

@@ -1,0 +1,56 @@
+package template
+
+import (
+	"context"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/template"
+	"zaentrum.io/zae/internal/template/prune"
+)
+
+// leftData tracks the namespaces in which a root instance or its descendants orphan or hand over data.
+type leftData struct {
+	instances  instanceCache
+	dataLeftIn *namespacesByRoot
+	schedule   scheduler
+	store      *instanceStore
+	instance   *templatesv1.TemplateInstance
+	root       func() string
+}
+
+// note records where a plan leaves data. A deleted root first stores that for all its descendants, because
+// their teardowns run in any order, and no instance sees an orphan after a restart.
+func (l *leftData) note(ctx context.Context, observed observation, pruned pruning) error {
+	left := pruned.Select(func(d prune.Decision) bool {
+		return d.Action == prune.Orphan || (pruned.family.RootDeleted && d.Orphan && !d.Fields)
+	})
+	isDeletedRoot := pruned.family.RootDeleted && l.instance.Parent() == ""
+	if isDeletedRoot {
+		beneath, _ := pruned.family.Kept(l.instance, observed.Owned) // after an error, the plan deletes no child with data
+		left = append(left, beneath...)
+	}
+
+	for _, o := range template.DataIn(left) {
+		namespace := template.NamespaceOf(o.QualifiedID())
+		if namespace != "" && l.dataLeftIn.add(l.root(), namespace) {
+			l.schedule.wake(l.root())
+		}
+	}
+
+	if !isDeletedRoot || slices.Equal(l.store.listLeftData(), template.CheckpointOf(l.instance).DataLeftIn) {
+		return nil
+	}
+	return l.store.writeCheckpoint(ctx)
+}
+
+// namespaces returns the namespaces in which the instance's root or a descendant leaves data.
+func (l *leftData) namespaces(ctx context.Context) sets.Set[string] {
+	root := l.instances.get(ctx, l.root())
+	if root == nil {
+		return sets.New(template.AnyNamespace)
+	}
+	return l.dataLeftIn.get(root.Key()).Insert(template.CheckpointOf(root).DataLeftIn...)
+}
