@@ -138,9 +138,9 @@ func (s *store) timeRelease(ctx context.Context) (timed timedRelease, _ error) {
 	return timed, err
 }
 
-func (s *store) release(ctx context.Context) error {
+func (s *store) release(ctx context.Context, flags ...string) error {
 	values := fmt.Sprintf("--set=version=v%s,tag=%d", rand.Text(), s.tag)
-	return s.runZae(ctx, "addon", "upgrade", s.name, values, "--yes", "--wait")
+	return s.runZae(ctx, append([]string{"addon", "upgrade", s.name, values, "--yes", "--wait"}, flags...)...)
 }
 
 // awaitIdle waits for all addons and for the tasks that follow a backup, such as a prune, which would delay the next one.

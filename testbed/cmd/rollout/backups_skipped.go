@@ -9,23 +9,15 @@ import (
 
 // measureSkipped compares a rollback that needs no backup with one that skips it while the storage is down.
 func (s *store) measureSkipped(ctx context.Context, stopStorage func()) error {
-	if err := s.release(ctx); err != nil {
-		return err
-	}
-	unneeded, err := s.timeRollbacks(ctx)
+	unneeded, err := s.timeRollbacks(ctx, s.tag)
 	if err != nil {
-		return err
-	}
-
-	s.tag = 3 - s.tag
-	if err := s.release(ctx); err != nil {
 		return err
 	}
 	if err := s.awaitIdle(ctx); err != nil {
 		return err
 	}
 	stopStorage()
-	skipped, err := s.timeRollbacks(ctx, "--skip-backup")
+	skipped, err := s.timeRollbacks(ctx, 3-s.tag, "--skip-backup")
 	if err != nil {
 		return err
 	}
@@ -35,9 +27,14 @@ func (s *store) measureSkipped(ctx context.Context, stopStorage func()) error {
 	return nil
 }
 
-// timeRollbacks switches between the last two revisions, and returns the sorted times in seconds.
-func (s *store) timeRollbacks(ctx context.Context, flags ...string) (seconds []float64, _ error) {
+// timeRollbacks releases an image's tag and rolls that back in each round. It returns the rollbacks' sorted times in seconds.
+func (s *store) timeRollbacks(ctx context.Context, tag int, flags ...string) (seconds []float64, _ error) {
+	next := *s
+	next.tag = tag
 	for range s.rounds {
+		if err := next.release(ctx, flags...); err != nil {
+			return nil, err
+		}
 		settle()
 		began := time.Now()
 		if err := s.runZae(ctx, append([]string{"addon", "rollback", s.name, "--yes", "--wait"}, flags...)...); err != nil {

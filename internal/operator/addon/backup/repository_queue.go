@@ -16,8 +16,8 @@ import (
 // Backups of different addons share the repository, and have status.concurrent meanwhile. Any other task has it to itself, and so
 // has a backup that creates it, removes its locks or prunes it. Restores go first, and then the backups that a change waits for.
 
-// maxConcurrent limits the backups that run together. Each has up to one pod for each of its PVCs and databases.
-const maxConcurrent = 6
+// maxConcurrent limits the backups that run together. On a small node, each further one keeps all their addons stopped for longer.
+const maxConcurrent = 3
 
 // active reports whether a task has got its turn, and has not released everything yet.
 func active(t *v1alpha1.ZaentrumBackupTask) bool {

@@ -28,7 +28,7 @@ const (
 	// singlePodTimeout leaves the addon time to start while the proxy still holds its requests.
 	singlePodTimeout = 15 * time.Second
 	// singlePodOpenSeconds ends the stop sooner if the storage does not answer.
-	singlePodOpenSeconds = 5
+	singlePodOpenSeconds = 8
 	// singlePodPause follows a failure, whose cause may last and would then stop the addon twice for each change.
 	singlePodPause = 7 * 24 * time.Hour
 )
