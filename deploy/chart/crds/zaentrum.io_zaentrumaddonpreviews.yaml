@@ -973,8 +973,9 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   ignoredKeys:
-                    description: IgnoredKeys are the paths of up to ten keys or target paths
-                      that seem to be mistyped, and do not affect the rendered objects.
+                    description: IgnoredKeys are the paths of up to ten keys or target
+                      paths that seem to be mistyped, and do not affect the rendered
+                      objects.
                     items:
                       type: string
                     type: array
