@@ -2,6 +2,7 @@ package backup
 
 import (
 	"context"
+	"runtime"
 	"slices"
 	"strings"
 
@@ -16,8 +17,8 @@ import (
 // Backups of different addons share the repository, and have status.concurrent meanwhile. Any other task has it to itself, and so
 // has a backup that creates it, removes its locks or prunes it. Restores go first, and then the backups that a change waits for.
 
-// maxConcurrent limits the backups that run together. On a small node, each further one keeps all their addons stopped for longer.
-const maxConcurrent = 3
+// maxConcurrent limits the backups that run together. With more of them than cores, each keeps its addon stopped for longer.
+var maxConcurrent = min(max(runtime.NumCPU(), 2), 6)
 
 // active reports whether a task has got its turn, and has not released everything yet.
 func active(t *v1alpha1.ZaentrumBackupTask) bool {

@@ -88,7 +88,7 @@ func TestQueue_LimitsBackupsAndLetsAReleaseGoFirst(t *testing.T) {
 		c.expectStart(running[i])
 	}
 	scheduled := c.queued("notes", v1alpha1.CauseSchedule)
-	c.expectWait(scheduled, "one of the 3 backups that are running")
+	c.expectWait(scheduled, fmt.Sprintf("one of the %d backups that are running", maxConcurrent))
 	release := c.queued(fmt.Sprint("other-", maxConcurrent), v1alpha1.CauseUpgrade)
 
 	c.must(c.api.Delete(t.Context(), running[0]))
