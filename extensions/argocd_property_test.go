@@ -44,10 +44,12 @@ func (m argoModel) generate(random *rand.Rand) (input string, want map[string]st
 	}
 	want = map[string]string{}
 	for _, name := range tenants {
-		group, key, value := pick(slices.Sorted(maps.Keys(argoGroups))...), pick("enabled", "enabled", "other"), pick("true", "true", "false", "yes")
+		group := pick(slices.Sorted(maps.Keys(argoGroups))...)
+		key, value := pick("enabled", "enabled", "on-delete-purge", "unknown"), pick("true", "true", "false", "yes")
 		docs = append(docs, argoTenant(name, group, key, value))
 		optedIn := m.mode == "Always" || (m.mode == "OnAnnotation" && key == "enabled" && value == "true")
-		if optedIn && argoGroups[group] != "" {
+		refused := key == "unknown" || (key == "on-delete-purge" && value == "yes")
+		if optedIn && !refused && argoGroups[group] != "" {
 			want[name] = fmt.Sprintf("%q %q", allowed[name], [][]string{{argoGroups[group], "admins"}, {"admins"}, {"admins"}})
 		}
 	}
