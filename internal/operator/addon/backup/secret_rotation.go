@@ -66,7 +66,7 @@ func (rec *record) withSecretAt(path []string, other *record) *record {
 
 	if winner, _ := out.secretSource(path); winner != source {
 		others := slices.DeleteFunc(out.Addon.Spec.ValuesFrom, func(s v1alpha1.ValuesSource) bool { return s == source })
-		out.Addon.Spec.ValuesFrom = append(others, source)
+		out.Addon.Spec.ValuesFrom = slices.Concat(others, []v1alpha1.ValuesSource{source})
 	}
 	return &out
 }
