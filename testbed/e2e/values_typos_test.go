@@ -69,7 +69,7 @@ func TestValuesFile_IsCheckedAlikeInTheCLIAndOnThePage(t *testing.T) {
 		{file: "smptPassword: new-password", refusal: "did you mean smtpPassword?"},
 		{file: "{}", secret: "smptPassword", refusal: "did you mean smtpPassword?"},
 		{file: "web: {auth: {singup: false}}", refusal: "did you mean web.auth.signup?"},
-		{file: "worker: {extra: {levle: b}}"}, // it changes the render
+		{file: "worker: {extra: {lewel: b}}"}, // it changes the render
 		{file: "{}", secret: "smtpPassword"},
 	} {
 		command := []string{"addon", "upgrade", "mail", "--dry-run", "-f", h.valuesFile(tc.file)}
