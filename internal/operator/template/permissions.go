@@ -38,6 +38,13 @@ func (c templateController) Permissions() (all []operator.Permission) {
 		}, "get", "create", "delete")
 	}
 
+	add(operator.Permission{
+		Resource: "persistentvolumeclaims",
+		Optional: true,
+		Purpose:  "find the volumes that a custom resource owns or that a key may open",
+		Impact:   "such a resource is pruned at once, and a key may pass to another tenant",
+	}, "list")
+
 	if c.Webhook != nil {
 		add(operator.Permission{
 			Resource:  "secrets",
