@@ -8,7 +8,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
-	"zaentrum.io/zae/api/v1alpha1"
 )
 
 // instanceCache reads the cached instances and what they have published.
@@ -51,12 +50,6 @@ func lineageOf(instance *templatesv1.TemplateInstance, find func(key string) *te
 func (c instanceCache) rootIsDeleted(ctx context.Context, instance *templatesv1.TemplateInstance) bool {
 	root := c.get(ctx, c.lineage(ctx, instance)[0])
 	return root != nil && root.DeletionTimestamp != nil
-}
-
-// rootIsPruned reports whether the instance's root is deleted, and the data outlives it.
-func (c instanceCache) rootIsPruned(ctx context.Context, instance *templatesv1.TemplateInstance) bool {
-	root := c.get(ctx, c.lineage(ctx, instance)[0])
-	return root != nil && root.DeletionTimestamp != nil && v1alpha1.DeletionKeepsData(root)
 }
 
 func parseKey(key string) client.ObjectKey {

@@ -44,9 +44,11 @@ type keptRecords struct {
 	root     func() string
 }
 
-// record stores the template.KeptRecord of a pruned root, while its descendants still own their objects.
+// record stores the template.KeptRecord of the root when that is pruned or a child is deleted, while the descendants still own
+// their objects.
 func (k *keptRecords) record(ctx context.Context, observed observation, family template.Family) error {
-	if !family.KeepsData || k.instance.Parent() != "" {
+	isPrunedRoot := family.KeepsData && k.instance.Parent() == ""
+	if !isPrunedRoot && !isDeletedChild(family) {
 		return nil
 	}
 
@@ -73,21 +75,24 @@ func (k *keptRecords) extend(ctx context.Context, objects manifest.Set, savedKey
 	exists := err == nil
 	previous := template.DecodeKeptRecord(stored)
 	record := previous.Add(objects)
-	record.Instance = k.instance.Name
+	root := parseKey(k.root())
+	record.Instance = root.Name
 	record.SavedKeys = previous.SavedKeys || savedKeys
 	if equality.Semantic.DeepEqual(record, previous) {
 		return nil
 	}
 	if exists {
-		if err := k.client.Delete(ctx, stored); client.IgnoreNotFound(err) != nil {
+		unchanged := client.Preconditions{UID: &stored.UID} // another child may have replaced it
+		if err := k.client.Delete(ctx, stored, unchanged); client.IgnoreNotFound(err) != nil {
 			return err
 		}
 	}
-	return k.client.Create(ctx, record.Encode(k.instance.Namespace))
+	return k.client.Create(ctx, record.Encode(root.Namespace))
 }
 
 func (k *keptRecords) get(ctx context.Context) (*appsv1.ControllerRevision, error) {
-	key := client.ObjectKeyFromObject(template.KeptRecord{Instance: k.instance.Name}.Encode(k.instance.Namespace))
+	root := parseKey(k.root())
+	key := client.ObjectKeyFromObject(template.KeptRecord{Instance: root.Name}.Encode(root.Namespace))
 	stored := &appsv1.ControllerRevision{}
 	return stored, k.live.Get(ctx, key, stored)
 }

@@ -21,15 +21,16 @@ type leftData struct {
 	root       func() string
 }
 
-// note records where a plan leaves data. A deleted root first stores that for all its descendants, because
-// their teardowns run in any order, and no instance sees an orphan after a restart.
+// note records where a plan leaves data. An externally deleted instance first does that for all its descendants, because
+// their teardowns run in any order. A root also stores it, because no instance sees an orphan after a restart.
 func (l *leftData) note(ctx context.Context, observed observation, pruned pruning) error {
+	family := pruned.family
 	left := pruned.Select(func(d prune.Decision) bool {
-		return d.Action == prune.Orphan || (pruned.family.RootDeleted && d.Orphan && !d.Fields)
+		return d.Action == prune.Orphan || (family.DeletedExternally() && d.Orphan && !d.Fields)
 	})
-	isDeletedRoot := pruned.family.RootDeleted && l.instance.Parent() == ""
-	if isDeletedRoot {
-		beneath, _ := pruned.family.Kept(l.instance, observed.Owned) // after an error, the plan deletes no child with data
+	isDeletedRoot := family.RootDeleted && l.instance.Parent() == ""
+	if isDeletedRoot || isDeletedChild(family) {
+		beneath, _ := family.Kept(l.instance, observed.Owned) // after an error, the plan deletes no child with data
 		left = append(left, beneath...)
 	}
 

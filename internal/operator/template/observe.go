@@ -220,8 +220,8 @@ func (ob *observer) listLive(ctx context.Context, s scope) ([]unstructured.Unstr
 	return list.Items, nil
 }
 
-// listBesidesDeletedData is listLive for the teardown of a pruned root. That must not wait for the finalizers of data that was
-// deleted earlier, because no revert takes effect until the root is gone.
+// listBesidesDeletedData is listLive for a teardown that keeps data. That must not wait for the finalizers of data that was
+// deleted earlier, because the instance cannot be recreated until it is gone.
 func (ob *observer) listBesidesDeletedData(ctx context.Context, s scope) ([]unstructured.Unstructured, error) {
 	items, err := ob.listLive(ctx, s)
 	return slices.DeleteFunc(items, func(u unstructured.Unstructured) bool {

@@ -43,7 +43,7 @@ func (p *pass) teardown(ctx context.Context, nothing *render) error {
 	}
 
 	list := p.observer.listLive
-	if p.instances.rootIsPruned(ctx, p.instance) {
+	if p.instances.teardownKeepsData(ctx, p.instance) {
 		list = p.observer.listBesidesDeletedData
 	}
 	for {
