@@ -27,6 +27,8 @@ type diffReport struct {
 	DryRuns dryRunReport               `json:"dryRuns"`
 	// HeldParents would hold the data that their children delete together.
 	HeldParents []string `json:"heldParents,omitempty"`
+	// VolumesUnchecked is true if the caller may not list the PVCs that make a custom resource data.
+	VolumesUnchecked bool `json:"volumesUnchecked,omitempty"`
 
 	changedRandom []templatesv1.RandomFields // of the objects that change, or whose random fields do
 }

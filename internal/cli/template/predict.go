@@ -112,6 +112,7 @@ func predict(ctx context.Context, r template.Renderer, source *liveSource, dryRu
 	}
 
 	p.report.DryRuns = dryRuns.report
+	p.report.VolumesUnchecked = len(p.obsolete) > 0 && source.owners.Denied()
 	slices.SortStableFunc(p.report.Instances, func(a, b instanceDiff) int { return b.severity() - a.severity() })
 	p.report.Objects.Data = template.ListData(p.data, len(p.data))
 	return &p.report, ctx.Err()

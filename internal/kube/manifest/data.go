@@ -56,7 +56,7 @@ func (o Object) IsData() bool {
 		return value
 	}
 	id := o.ID()
-	if id.IsData() || field("metadata", "annotations", annotationData) == "true" {
+	if id.IsData() || o.OwnsVolume || field("metadata", "annotations", annotationData) == "true" {
 		return true
 	}
 	switch id.GVK().GroupKind() {

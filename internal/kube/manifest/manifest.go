@@ -47,6 +47,8 @@ type Object struct {
 	// Source is the chart-relative file the object was rendered from, such as templates/worker.yaml.
 	Source string
 	Tree   map[string]any
+	// OwnsVolume is true for a live object that a PVC is known to name as its owner. See IsData.
+	OwnsVolume bool `json:"-"`
 }
 
 // ID returns the object's identity. Missing or non-string parts are empty.
@@ -69,7 +71,7 @@ func (o Object) QualifiedID() ID {
 
 // Clone returns a deep copy.
 func (o Object) Clone() Object {
-	return Object{Source: o.Source, Tree: runtime.DeepCopyJSON(o.Tree)}
+	return Object{Source: o.Source, Tree: runtime.DeepCopyJSON(o.Tree), OwnsVolume: o.OwnsVolume}
 }
 
 // Unstructured wraps the tree without copying it.

@@ -29,7 +29,10 @@ func (s *instanceStore) createCascadeMarker(ctx context.Context, scopes inventor
 	if s.checkpoint.CascadeMarker {
 		return nil
 	}
-	dataKind := slices.ContainsFunc(scopes.UnsortedList(), func(s scope) bool { return s.owned && (s.id().IsData() || s.kind == instanceKind) })
+	isRoot := s.instance.Parent() == "" // a child that a user deletes keeps its data anyway
+	dataKind := slices.ContainsFunc(scopes.UnsortedList(), func(s scope) bool {
+		return s.owned && (s.id().IsData() || s.kind == instanceKind || (isRoot && template.MayOwnVolume(s.id())))
+	})
 	dataObject := slices.ContainsFunc(objects, func(set manifest.Set) bool { return slices.ContainsFunc(set, template.MayHoldData) })
 	if !dataKind && !dataObject {
 		return nil

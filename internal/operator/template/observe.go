@@ -39,6 +39,7 @@ type observer struct {
 	history    fieldHistory
 	instance   *templatesv1.TemplateInstance
 	outputs    []templatesv1.Output
+	owners     *template.VolumeOwners
 
 	sawChildren bool // an observed scope is that of instances
 }
@@ -137,6 +138,7 @@ func (ob *observer) objectsOf(ctx context.Context, instance *templatesv1.Templat
 			}
 		}
 	}
+	ob.owners.Mark(ctx, objects)
 	return objects, nil
 }
 

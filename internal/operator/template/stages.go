@@ -17,6 +17,7 @@ func (r *reconciler) newPass(ctx context.Context, renderer *renderer, state *ins
 	schedule := scheduler{queue: r.queue, key: instance.Key()}
 	root := func() string { return r.instances.lineage(ctx, instance)[0] }
 	namespaces := &namespaceReader{live: r.live, watches: r.watches}
+	volumeOwners := template.NewVolumeOwners(r.live)
 	takeover := newTakeover(ctx, instance, renderer.ignored, r.instances, namespaces)
 
 	applier := applier{
@@ -68,6 +69,7 @@ func (r *reconciler) newPass(ctx context.Context, renderer *renderer, state *ins
 		history:    state.fields,
 		instance:   instance,
 		outputs:    renderer.template.Spec.Outputs,
+		owners:     volumeOwners,
 	}
 	relatives := &relatives{
 		instances: r.instances,
@@ -134,6 +136,7 @@ func (r *reconciler) newPass(ctx context.Context, renderer *renderer, state *ins
 			access:    access,
 			failures:  failures,
 			events:    events,
+			owners:    volumeOwners,
 			telemetry: r.Telemetry,
 			rendering: &state.rendered,
 			drift:     &state.drift,
@@ -148,6 +151,7 @@ func (r *reconciler) newPass(ctx context.Context, renderer *renderer, state *ins
 			instances:  r.instances,
 			namespaces: namespaces,
 			relatives:  relatives,
+			owners:     volumeOwners,
 			schedule:   schedule,
 			events:     events,
 			store:      store,

@@ -71,6 +71,7 @@ func (p *pass) report(ctx context.Context, err error, heldData *templatesv1.Held
 
 	if !isTransient(err) {
 		p.status.addOutstanding(p.pruner.last, heldData)
+		p.reportUnknownOwners()
 	}
 
 	writeErr := p.store.writeStatus(ctx)

@@ -21,6 +21,7 @@ type writer struct {
 	access    *accessRevoker
 	failures  *failureSet
 	events    *eventLog
+	owners    *template.VolumeOwners
 	telemetry *telemetry.Templates
 	rendering *rendering
 	drift     *driftBackoff
@@ -41,7 +42,7 @@ type changeset struct {
 // dryRun first assumes that uncached objects do not exist, which saves a GET for each. That is safe because a create
 // fails if the object exists.
 func (w *writer) dryRun(ctx context.Context, desired *render, observed observation, keys liveKeys) (changeset, error) {
-	options := w.optionsFor(desired, observed, keys)
+	options := w.optionsFor(ctx, desired, observed, keys)
 	cluster := w.applier.cluster(options)
 	w.markAdopted(desired, observed)
 	changes, err := cluster.DryRun(ctx, w.applier.owner, desired.objects, observed.Observation, w.instance.Spec.Suspend)
@@ -77,13 +78,18 @@ func (w *writer) dryRun(ctx context.Context, desired *render, observed observati
 }
 
 // optionsFor skips the dry run for a new instance with one object, unless its first attempt fails.
-func (w *writer) optionsFor(desired *render, observed observation, keys liveKeys) applyOptions {
+func (w *writer) optionsFor(ctx context.Context, desired *render, observed observation, keys liveKeys) applyOptions {
 	isNew := w.status.Phase == "" && len(w.status.Kinds) == 0
 	return applyOptions{
 		cache:    observed.cache,
 		preserve: keys.preserver(w.instance.Key(), desired),
 		replaceable: func(want, live manifest.Object) bool {
-			return template.Replaceable(want, live, desired.template.Spec.IgnoreFields)
+			marked := manifest.Set{live}
+			w.owners.Mark(ctx, marked)
+			if template.MayOwnVolume(live.ID()) && w.owners.Err() != nil {
+				return false
+			}
+			return template.Replaceable(want, marked[0], desired.template.Spec.IgnoreFields)
 		},
 		skipSingleCreateDryRun: isNew && len(desired.partial)+len(keys.secrets) == 0 && !w.instance.Spec.Suspend,
 	}
