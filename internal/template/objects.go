@@ -46,6 +46,7 @@ func prepare(set manifest.Set, src Source, namespace string, params *Parameters)
 		if err := checkOwnership(o); err != nil {
 			return fmt.Errorf("%s: %w", id, err)
 		}
+		dropCopiedOwners(o)
 		if gvk == instanceKind && params.Sensitive() {
 			params.markSensitive(o)
 		}
@@ -75,6 +76,14 @@ func checkMetadata(o manifest.Object) error {
 		}
 	}
 	return nil
+}
+
+// dropCopiedOwners removes the owner references from a copy of a live object, which is one that has a UID. They are those of
+// the original, and in another namespace, Kubernetes would delete the copy at once.
+func dropCopiedOwners(o manifest.Object) {
+	if u := o.Unstructured(); u.GetUID() != "" {
+		u.SetOwnerReferences(nil)
+	}
 }
 
 // setNamespace defaults the namespace of a namespaced object and removes that of a cluster-scoped one.
