@@ -101,7 +101,8 @@ func (ob *observer) observeListable(ctx context.Context, desired *render, scopes
 	return observed, listErr, err
 }
 
-// findOccupied returns those of the unused scopes in which the API server still lists objects of the instance.
+// findOccupied returns those of the unused scopes in which the API server still lists objects of the instance. A terminating
+// object counts if others must wait for it.
 func (ob *observer) findOccupied(ctx context.Context, desired *render, unused inventory) (inventory, error) {
 	observed, err := ob.observe(ctx, desired, unused, ob.listLive)
 	if err != nil {
@@ -111,7 +112,10 @@ func (ob *observer) findOccupied(ctx context.Context, desired *render, unused in
 	if err != nil {
 		return nil, err
 	}
-	whole := template.QualifiedIDs(ob.applier.obsolete(desired, observed))
+	dependents := slices.DeleteFunc(slices.Clone(observed.Owned), func(o manifest.Object) bool {
+		return !o.IsTerminating() || len(template.Requirements(o)) == 0
+	})
+	whole := template.QualifiedIDs(slices.Concat(ob.applier.obsolete(desired, observed), dependents))
 	return inventoryOf(whole).Union(partialInventoryOf(partial)), nil
 }
 

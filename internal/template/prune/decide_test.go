@@ -93,6 +93,7 @@ var dimensions = []dimension{
 		"near a failure":  fact(func(o *Object) { o.NearFailure = true }),
 		"replaced":        fact(func(o *Object) { o.Replaced = true }),
 		"with dependents": fact(func(o *Object) { o.HasDependents = true }),
+		"required":        fact(func(o *Object) { o.Required = !o.Grant }),
 		"incomplete":      func(s *Situation) { s.Incomplete = true },
 	},
 	{
@@ -174,6 +175,9 @@ func violation(s Situation, d Decision) string {
 			return "only the two-second wait may keep a grant, or a brake if a revert would not restore it"
 		}
 	}
+	if o.Required && d.Action == Delete {
+		return "an object is deleted before those that require it"
+	}
 	if s.HeldAbove && d.Removes() && !o.Revocable && d.Reason != DataHandedOver {
 		return "a held child does more than end access"
 	}
@@ -210,7 +214,8 @@ func violation(s Situation, d Decision) string {
 	if d.Reason == RelativeFailed && !o.MayHaveMoved {
 		return "an object that cannot have moved waits for a relative"
 	}
-	if held := s.HeldAbove || (s.Mode.hasBrakes() && o.Weight > 10); held && d.Action == Retire && !d.AwaitsApproval {
+	released := approved && d.Reason == Required
+	if held := s.HeldAbove || (s.Mode.hasBrakes() && o.Weight > 10 && !released); held && d.Action == Retire && !d.AwaitsApproval {
 		return "a child gets the ordinary mark although a brake holds it"
 	}
 	return ""

@@ -21,6 +21,8 @@ type Timers struct {
 	blocked      bool // a relative could not render
 	// replaced stays so while it is obsolete, even if the count of its kind returns to the baseline.
 	replaced sets.Set[manifest.ID]
+	// approved objects have waited for those that require them. After a restart, they may need a new approval.
+	approved sets.Set[types.UID]
 }
 
 func (t Timers) grantDeadline(uid types.UID) time.Time { return t.grants.since[uid].Add(maxGrantWait) }
