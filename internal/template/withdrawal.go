@@ -41,6 +41,20 @@ func NarrowProject(live, want manifest.Object) manifest.Object {
 	return narrowed
 }
 
+// Destinations returns those of a project.
+func Destinations(project manifest.Object) []map[string]any {
+	return object.Items(object.Map(project.Tree["spec"])["destinations"])
+}
+
+// WithoutDestinations returns a copy of a project without the destinations that another project has.
+func WithoutDestinations(project, other manifest.Object) manifest.Object {
+	narrowed := project.Clone()
+	removeItems(object.Map(narrowed.Tree["spec"]), "destinations", func(item any) bool {
+		return hasItem(object.Map(other.Tree["spec"]), "destinations", item)
+	})
+	return narrowed
+}
+
 func narrowRoles(spec map[string]any, wanted []map[string]any) {
 	for _, role := range object.Items(spec["roles"]) {
 		var want map[string]any
@@ -54,14 +68,19 @@ func narrowRoles(spec map[string]any, wanted []map[string]any) {
 
 // intersect removes the items of a list that the same field of want lacks.
 func intersect(have, want map[string]any, field string) {
-	items, _ := have[field].([]any)
-	admitted, _ := want[field].([]any)
-	kept := slices.DeleteFunc(slices.Clone(items), func(item any) bool {
-		return !slices.ContainsFunc(admitted, func(other any) bool { return reflect.DeepEqual(item, other) })
-	})
-	if len(kept) < len(items) {
-		have[field] = kept
+	removeItems(have, field, func(item any) bool { return !hasItem(want, field, item) })
+}
+
+func removeItems(parent map[string]any, field string, matches func(any) bool) {
+	items, _ := parent[field].([]any)
+	if kept := slices.DeleteFunc(slices.Clone(items), matches); len(kept) < len(items) {
+		parent[field] = kept
 	}
+}
+
+func hasItem(parent map[string]any, field string, item any) bool {
+	items, _ := parent[field].([]any)
+	return slices.ContainsFunc(items, func(other any) bool { return reflect.DeepEqual(item, other) })
 }
 
 // SubjectsIn returns the subjects of a binding that stand for the ServiceAccounts of the namespaces. It returns none for any

@@ -63,6 +63,7 @@ type instanceDiff struct {
 	besideOrphans sets.Set[string]      // the namespaces in which even a shared key is saved
 	isolated      bool                  // see spec.isolateFailures
 	unowned       []manifest.ID         // the conflicting objects that no instance manages
+	projects      manifest.Set          // see tenantProjects
 
 	// The inputs of the dry runs.
 	owner     apply.Owner

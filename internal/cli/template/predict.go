@@ -104,6 +104,7 @@ func predict(ctx context.Context, r template.Renderer, source *liveSource, dryRu
 		return nil, source.err
 	}
 
+	p.planOrphanedProjects(ctx)
 	p.markKeysInDeletedNamespaces()
 	for _, d := range p.diffs {
 		d.handedOver = p.family.HandedOver
@@ -273,6 +274,7 @@ func (p *predictor) plan(ctx context.Context, t *templatesv1.Template, live *tem
 	d.values = describeChanges(d.Plan.Changes, before, after)
 	d.writes = plannedWrites(d.Plan, existing, after.Result, t.Spec.IgnoreFields)
 	d.rendered = template.QualifiedIDs(after.Objects)
+	d.projects = tenantProjects(after.Result)
 	d.sync = t.Spec.Sync
 	p.report.addRandom(d.Plan, before.Result, after.Result)
 	return d, nil

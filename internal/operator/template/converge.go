@@ -19,6 +19,9 @@ import (
 
 // converge applies the desired objects and prunes the rest. Every check precedes the first apply.
 func (p *pass) converge(ctx context.Context, desired *render, observed observation, keys liveKeys, scopes inventory) error {
+	if err := p.narrowOrphanedProjects(ctx, desired); err != nil {
+		return err
+	}
 	if desired.template.Spec.Sync == templatesv1.SyncStrict {
 		if err := p.webhook.ready(ctx); err != nil {
 			return because("WebhookUnavailable", err)

@@ -46,7 +46,7 @@ type scopeCache struct {
 }
 
 const (
-	indexLabel = "label"         // key=value, also for the owner annotation
+	indexLabel = "label"         // key=value, also for the owner annotation; and orphanKeys
 	syncWait   = 2 * time.Second // after this, instances requeue instead of occupying a worker
 )
 
@@ -60,7 +60,7 @@ func (s scope) labelIndex(o any) (entries []string, _ error) {
 	if s.owned {
 		entries = append(entries, templatesv1.AnnotationOwner+"="+ownerKey(o.(*unstructured.Unstructured)))
 	}
-	return entries, nil
+	return append(entries, s.orphanKeys(o.(*unstructured.Unstructured))...), nil
 }
 
 // ownerKey returns the namespace/name of the instance that rendered an object, without copying its annotations.

@@ -47,7 +47,7 @@ type sharedWatch struct {
 // topic is the part of a scope's events that a filter sees.
 type topic struct {
 	scope scope
-	owner string // the key or the UID of the instance that manages the objects, anyOwner or noOwner
+	owner string // the key or the UID of the instance that manages the objects, anyOwner, noOwner or one of orphanKeys
 }
 
 const (
@@ -135,7 +135,7 @@ func (w *watches) notify(s scope, before, after *unstructured.Unstructured) {
 		return
 	}
 
-	owners := []string{anyOwner, e.owner}
+	owners := append(s.orphanKeys(after), anyOwner, e.owner)
 	for _, set := range e.labels {
 		owners = append(owners, set[templatesv1.LabelOwner])
 	}
