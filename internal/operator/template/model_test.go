@@ -164,6 +164,9 @@ func (m *tenantModel) run(prune bool) {
 	}
 	m.repair()
 	m.checkConverged()
+	if !m.roots {
+		m.deleteTenantChild()
+	}
 	if prune {
 		m.revertPrune()
 	}
@@ -375,6 +378,22 @@ func (m *tenantModel) revertLargestDeparture() {
 	for _, s := range teams[team] {
 		m.assign(s, team)
 	}
+}
+
+// deleteTenantChild deletes a child that the parent still renders. Only its live keys may go, and they must return.
+func (m *tenantModel) deleteTenantChild() {
+	team := m.pick().team
+	m.Logf("the child of %s is deleted", team)
+	for _, s := range m.byTeam()[team] {
+		m.allowDeletion(secretKind, s.name+"/crew")
+		m.allowDeletion(secretKind, s.name+"/db")
+	}
+
+	m.deleteChild(team)
+	if m.random.IntN(2) == 0 {
+		m.restart()
+	}
+	m.checkConverged()
 }
 
 // revertPrune deletes the tenants' roots as a GitOps tool does. Only their access and their live keys may go.
