@@ -30,8 +30,10 @@ func (l *leftData) note(ctx context.Context, observed observation, pruned prunin
 	})
 	isDeletedRoot := family.RootDeleted && l.instance.Parent() == ""
 	if isDeletedRoot || isDeletedChild(family) {
-		beneath, _ := family.Kept(l.instance, observed.Owned) // after an error, the plan deletes no child with data
-		left = append(left, beneath...)
+		// After an error, the plan deletes no child with data.
+		if beneath, err := family.Kept(l.instance, observed.Owned); err == nil {
+			left = append(left, beneath...)
+		}
 	}
 
 	for _, o := range template.DataIn(left) {
