@@ -5,6 +5,12 @@ kind: ServiceAccount
 metadata:
   name: zae-templates
 ---
+# The controller moves the keys of a namespace's former tenant to this Secret.
+apiVersion: v1
+kind: Secret
+metadata:
+  name: zae-templates-keys
+---
 # The controller fills in this Secret and the webhook configuration.
 apiVersion: v1
 kind: Secret
@@ -94,6 +100,10 @@ rules:
     resources: [secrets]
     resourceNames: [zae-templates-webhook]
     verbs: [list, watch, patch]
+  - apiGroups: [""]
+    resources: [secrets]
+    resourceNames: [zae-templates-keys]
+    verbs: [get, patch]
   - apiGroups: [""]
     resources: [events]
     verbs: [create]

@@ -818,6 +818,13 @@ spec:
                         type: object
                       type: array
                       x-kubernetes-list-type: atomic
+                    fixed:
+                      description: Fixed are the kept keys that still have the fixed
+                        value that they had before they became random.
+                      items:
+                        type: string
+                      type: array
+                      x-kubernetes-list-type: atomic
                     group:
                       description: Group is the same positive number for the Secrets
                         of an instance that share keys.

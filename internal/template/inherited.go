@@ -19,3 +19,16 @@ func FormerOwner(key string, annotations map[string]string) string {
 	}
 	return ""
 }
+
+// AnnotationRenamed is "true" on an inherited Secret whose former owners had the same Tenancy as its instance.
+const AnnotationRenamed = "templates.zaentrum.io/renamed"
+
+// HasOneTenancy returns the value of AnnotationRenamed for a live Secret that an instance manages or takes over.
+func HasOneTenancy(instance *templatesv1.TemplateInstance, annotations map[string]string) bool {
+	soFar := annotations[templatesv1.AnnotationInherited] == "" || annotations[AnnotationRenamed] != ""
+	if annotations[templatesv1.AnnotationOwner] == instance.Key() {
+		return soFar
+	}
+	former := Tenancy(annotations[AnnotationTenancy])
+	return soFar && former != "" && former == TenancyOf(instance)
+}

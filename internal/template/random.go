@@ -18,8 +18,8 @@ import (
 )
 
 // Random holds the fields with a random part, by qualified ID. Such a key of a Secret is written once, and then keeps its
-// live value, unless its only random parts are the salts of hashes. That needs no record, so it also holds for a Secret
-// that an earlier version wrote. It is nil if the template calls no random function.
+// live value, unless its only random parts are the salts of hashes, or PlanKeys decides otherwise. That needs no record, so it
+// also holds for a Secret that an earlier version wrote. It is nil if the template calls no random function.
 type Random map[manifest.ID]RandomObject
 
 // RandomObject holds the random fields of one object.
@@ -256,5 +256,5 @@ func (o *RandomObject) findOtherFields(tree, other map[string]any, redrawn *stri
 func refusesEmptyKeys(secret map[string]any) bool {
 	validated := []corev1.SecretType{corev1.SecretTypeDockercfg, corev1.SecretTypeDockerConfigJson, corev1.SecretTypeSSHAuth}
 	secretType, _ := secret["type"].(string)
-	return secret["immutable"] == true || slices.Contains(validated, corev1.SecretType(secretType))
+	return isImmutable(secret) || slices.Contains(validated, corev1.SecretType(secretType))
 }

@@ -16,8 +16,9 @@ import (
 type randomKey struct {
 	randomText
 	name    string
-	redrawn string // its value in the second render
-	isHash  bool   // it follows its arguments, and is not kept
+	redrawn string   // its value in the second render
+	isHash  bool     // it follows its arguments, and is not kept
+	sources []string // the parts that it is composed of; see findComposed
 }
 
 func randomKeysOf(secret, other map[string]any) (keys []randomKey) {
@@ -85,6 +86,7 @@ func classifyKeys(keys []*randomKey, calls []callPair) *saltedHashes {
 			key.parts = []string{key.rendered}
 		}
 	}
+	findComposed(keys)
 	return hashes
 }
 

@@ -39,8 +39,8 @@ type liveKey struct {
 func (r Random) Resolve(instance string, live map[manifest.ID]manifest.Object) *Keys {
 	k := &Keys{random: r, bySecret: map[manifest.ID][]*liveKey{}, holders: map[string][]*liveKey{}, shared: map[string]string{}}
 	for _, id := range r.sortedIDs() {
-		secret, exists := live[id.Unversioned()]
-		foreign := exists && secret.Tree == nil
+		secret := live[id.Unversioned()]
+		foreign := isForeign(live, id)
 		for _, key := range r[id].keys {
 			k.add(&liveKey{
 				randomKey: key,

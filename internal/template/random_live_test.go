@@ -33,14 +33,16 @@ func (c *keyCluster) apply(template, parameter string) map[string]string {
 	check(c, err)
 	result := results[0]
 	check(c, result.Err)
-	keys := result.Random.Resolve("home/i", c.live)
+	plan, err := result.Random.PlanKeys(KeyInventory{Instance: result.Instance, Live: c.live})
+	check(c, err)
+	keys := result.Random.Resolve("home/i", plan.Secrets)
 	c.status = keys.List()
 	applied := map[manifest.ID]manifest.Object{}
 	data := map[string]string{}
 	for id, tree := range StoredByID(result.Objects) {
 		applied[id] = manifest.Object{Tree: tree}
 		keys.Apply(applied[id])
-		if live := c.live[id].Tree; live != nil {
+		if live := plan.Preserved(c.live[id]).Tree; live != nil {
 			keys.KeepWithheld(tree, live)
 			result.Random.Preserve(tree, live)
 			tree["metadata"] = live["metadata"]
@@ -150,6 +152,31 @@ func TestRandomKeys_NewCopies(t *testing.T) {
 			t.Errorf("%s: got %q after %q", name, after, before)
 		}
 	}
+}
+
+func TestRandomKeys_ComposedOnesFollowTheirParameters(t *testing.T) {
+	t.Parallel()
+	c := &keyCluster{T: t, renderer: newRenderer(t, Limits{})}
+	const url = "{{ $url }}"
+	template := goTemplate("t", "{{ $key := randAlphaNum 24 }}{{ $url := printf `db://u:%s@%s` $key .parameters.p }}"+
+		secretWith("key", "{{ $key }}")+secretWith("url", url)+secretWith("encoded", "url={{ b64enc $url }}")+
+		secretWith("edited", url+"/app")+secretWith("salted", url+"?salt={{ randAlphaNum 24 }}")+configMapWith("config", url)+
+		strings.Replace(secretWith("immutable", url+"/other"), "stringData", "immutable: true, stringData", 1))
+	before := c.apply(template, "old")
+	const own = "db://u:another-password@old/app"
+	object.Map(c.live[secretID("home", "edited").Unversioned()].Tree["data"])["v"] = base64Of(own)
+
+	after := c.apply(template, "new")
+	want := "db://u:" + before["key"] + "@new"
+	expectAll(t, after, map[string]bool{
+		"the key stays":                        after["key"] == before["key"],
+		"the URL has the key and the new host": after["url"] == want,
+		"its copies follow":                    after["encoded"] == "url="+base64Of(want) && after["config"] == want,
+		"a field without the live key stays":   after["edited"] == own,
+		"one with its own random part stays":   after["salted"] == before["salted"],
+		"one that cannot be changed stays":     after["immutable"] == before["immutable"],
+		"another restart changes nothing":      maps.Equal(c.apply(template, "new"), after),
+	})
 }
 
 func TestRandomKeys_HashesOfAKeptKey(t *testing.T) {

@@ -24,13 +24,21 @@ const AnnotationKeys = "templates.zaentrum.io/keys"
 // KeyReturnPeriod limits the return of a saved key, so that a reused name revives no old password.
 const KeyReturnPeriod = 7 * 24 * time.Hour
 
-// RecordKeys sets AnnotationKeys on a rendered Secret. An empty record shows that a value is fixed, so that a saved key
-// may replace it; see LacksKey.
-func RecordKeys(o manifest.Object, random Random) {
+// RecordKeys sets AnnotationKeys and AnnotationTenancy on a rendered Secret. An empty record shows that a value is fixed, so
+// that a key may replace it; see LacksKey.
+func RecordKeys(o manifest.Object, random Random, instance *templatesv1.TemplateInstance) {
 	annotations := object.Child(o.Tree, "metadata", "annotations")
-	delete(annotations, AnnotationKeys) // it may have been copied from a source object
-	if object.IsSecret(o.Tree) {
-		annotations[AnnotationKeys] = strings.Join(random[o.QualifiedID()].Generated, " ")
+	for _, name := range []string{AnnotationKeys, AnnotationTenancy, AnnotationFixedKeys, AnnotationSharedKeys, AnnotationRenamed} {
+		delete(annotations, name) // it may have been copied from a source object
+	}
+	if !object.IsSecret(o.Tree) {
+		return
+	}
+
+	keys := random[o.QualifiedID()].Generated
+	annotations[AnnotationKeys] = strings.Join(keys, " ")
+	if len(keys) > 0 {
+		annotations[AnnotationTenancy] = string(TenancyOf(instance))
 	}
 }
 
@@ -97,13 +105,22 @@ func LacksKey(secret manifest.Object, field string) bool {
 	return !present || (recorded && !slices.Contains(keys, field))
 }
 
+// LacksKeys is LacksKey for any of the generated keys.
+func (o RandomObject) LacksKeys(secret manifest.Object) bool {
+	return slices.ContainsFunc(o.Generated, func(key string) bool { return LacksKey(secret, key) })
+}
+
+// MayNeedSavedKeys reports whether a Secret lacks a key, or has those of another instance, which may be withheld.
+func (o RandomObject) MayNeedSavedKeys(instance string, secret manifest.Object) bool {
+	isTakenOver := len(o.Generated) > 0 && annotationsOf(secret)[templatesv1.AnnotationOwner] != instance
+	return isTakenOver || o.LacksKeys(secret)
+}
+
 // ReturningKeys returns the saved keys that an instance renders again. live is as for Resolve.
 func (r Random) ReturningKeys(instance string, live map[manifest.ID]manifest.Object, saved []SavedKey, now time.Time) (returning []SavedKey) {
 	saved = slices.DeleteFunc(slices.Clone(saved), func(key SavedKey) bool {
-		secret, exists := live[key.Secret.Unversioned()]
-		foreign := exists && secret.Tree == nil
 		rendered := slices.Contains(r[key.Secret].Generated, key.Field)
-		return foreign || !rendered || !key.MayReturn(now) || !LacksKey(secret, key.Field)
+		return isForeign(live, key.Secret) || !rendered || !key.MayReturn(now) || !LacksKey(live[key.Secret.Unversioned()], key.Field)
 	})
 	if len(saved) == 0 {
 		return nil

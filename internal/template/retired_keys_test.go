@@ -54,7 +54,7 @@ func renderSecrets(t *testing.T, r Renderer, text string) (manifest.Set, Random)
 
 	for _, o := range result.Objects {
 		object.Normalize(o)
-		RecordKeys(o, result.Random)
+		RecordKeys(o, result.Random, result.Instance)
 		annotationsOf(o)[templatesv1.AnnotationOwner] = "home/i"
 	}
 	return result.Objects, result.Random

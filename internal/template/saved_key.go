@@ -6,6 +6,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
@@ -23,14 +24,18 @@ const (
 	annotationSavedInherited = "templates.zaentrum.io/saved-inherited-from"
 	annotationSavedAt        = "templates.zaentrum.io/saved-at"
 
+	// LabelSharedBy is on a saved key that may return to another namespace. Its value is SavedKeyLabel of its instance.
+	LabelSharedBy = "templates.zaentrum.io/shared-by"
+
 	// AnnotationSuperseded is "true" on a saved key whose field has had another value since. It never returns, so that
 	// deleting or emptying the new key does not bring back the old one.
 	AnnotationSuperseded = "templates.zaentrum.io/superseded"
 )
 
-// SavedKey is the value of a retired key. Each has a Secret of its own, in the namespace that it came from.
+// SavedKey is the value of a retired key. Each has a Secret of its own in the namespace that it came from, unless it is
+// withheld from that namespace.
 type SavedKey struct {
-	// Name is that of the Secret that holds the value, once it is stored.
+	// Name is that of the Secret that holds the value, once it is stored. For a withheld key, it is that of its field.
 	Name string
 
 	Secret manifest.ID
@@ -39,9 +44,17 @@ type SavedKey struct {
 
 	// Instance retired the key, which it may have inherited from another one.
 	Instance, InheritedFrom string
+	// Tenancy is that of Instance. It is empty if an earlier version wrote the key's Secret.
+	Tenancy Tenancy
+	// Root is the value of LabelSavedKey, once the key is stored.
+	Root string
 
 	Time       time.Time
 	Superseded bool
+	// Shared is true if the key may return to the other namespaces of Instance.
+	Shared bool
+	// WithheldFrom is the UID of the Namespace of a key that is stored in WithheldKeysSecret.
+	WithheldFrom types.UID
 }
 
 // NewSavedKey returns a key of a Secret that was read from the API server.
@@ -54,6 +67,8 @@ func NewSavedKey(secret manifest.Object, field string, now time.Time) SavedKey {
 		Time:          now,
 		Instance:      annotations[templatesv1.AnnotationOwner],
 		InheritedFrom: annotations[templatesv1.AnnotationInherited],
+		Tenancy:       Tenancy(annotations[AnnotationTenancy]),
+		Shared:        isRecorded(secret, AnnotationSharedKeys, field),
 	}
 }
 
@@ -82,6 +97,9 @@ func SavedKeyFromMetadata(secret metav1.ObjectMeta) (SavedKey, bool) {
 		Field:         secret.Annotations[annotationSavedField],
 		Instance:      secret.Annotations[annotationSavedBy],
 		InheritedFrom: secret.Annotations[annotationSavedInherited],
+		Tenancy:       Tenancy(secret.Annotations[AnnotationTenancy]),
+		Root:          secret.Labels[templatesv1.LabelSavedKey],
+		Shared:        secret.Labels[LabelSharedBy] != "",
 		Time:          at,
 		Superseded:    secret.Annotations[AnnotationSuperseded] == "true",
 	}, true
@@ -102,16 +120,25 @@ func (k SavedKey) Encode(root string) *corev1.Secret {
 		annotationSavedSecret: k.Secret.Name,
 		annotationSavedField:  k.Field,
 		annotationSavedBy:     k.Instance,
+		AnnotationTenancy:     string(k.Tenancy),
 		annotationSavedAt:     k.Time.UTC().Format(time.RFC3339Nano),
 	}
 	if k.InheritedFrom != "" {
 		annotations[annotationSavedInherited] = k.InheritedFrom
 	}
+	if k.Superseded {
+		annotations[AnnotationSuperseded] = "true"
+	}
+
+	labels := map[string]string{templatesv1.LabelSavedKey: SavedKeyLabel(root)}
+	if k.Shared {
+		labels[LabelSharedBy] = SavedKeyLabel(k.Instance)
+	}
 	return &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace:    k.Secret.Namespace,
 			GenerateName: "zae-saved-" + name + "-",
-			Labels:       map[string]string{templatesv1.LabelSavedKey: SavedKeyLabel(root)},
+			Labels:       labels,
 			Annotations:  annotations,
 		},
 		Type: savedKeyType,
@@ -122,8 +149,16 @@ func (k SavedKey) Encode(root string) *corev1.Secret {
 // String names the key, without its value.
 func (k SavedKey) String() string { return k.Field + " of " + k.Secret.String() }
 
-// Location returns the Secret that holds the value.
-func (k SavedKey) Location() manifest.ID { return secretID(k.Secret.Namespace, k.Name) }
+// Location returns the Secret that holds the value. That of a withheld key has no namespace.
+func (k SavedKey) Location() manifest.ID {
+	if k.IsWithheld() {
+		return secretID("", WithheldKeysSecret)
+	}
+	return secretID(k.Secret.Namespace, k.Name)
+}
+
+// IsLive reports whether the key is still in its own Secret.
+func (k SavedKey) IsLive() bool { return k.Location() == k.Secret }
 
 // MayReturn reports whether rendering the key again restores this value.
 func (k SavedKey) MayReturn(now time.Time) bool {

@@ -27,6 +27,10 @@ type RandomFields struct {
 
 	// InheritedFrom is the namespace/name of another instance that had the Secret's keys first.
 	InheritedFrom string `json:"inheritedFrom,omitempty"`
+
+	// Fixed are the kept keys that still have the fixed value that they had before they became random.
+	// +listType=atomic
+	Fixed []string `json:"fixed,omitempty"`
 }
 
 // DifferingKey is a key of a Secret that shares a random value with others in the template, but not in the cluster.

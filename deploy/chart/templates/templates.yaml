@@ -99,6 +99,10 @@ rules:
     resourceNames: [zae-templates-webhook]
     verbs: [list, watch, patch]
   - apiGroups: [""]
+    resources: [secrets]
+    resourceNames: [zae-templates-keys]
+    verbs: [get, patch]
+  - apiGroups: [""]
     resources: [events]
     verbs: [create]
   - apiGroups: [coordination.k8s.io]
@@ -122,6 +126,13 @@ subjects:
   - kind: ServiceAccount
     name: zae-templates
     namespace: {{ $ns }}
+---
+# The controller moves the keys of a namespace's former tenant to this Secret.
+apiVersion: v1
+kind: Secret
+metadata:
+  name: zae-templates-keys
+  namespace: {{ $ns }}
 ---
 # The controller fills in this Secret and the webhook configuration.
 apiVersion: v1

@@ -61,7 +61,7 @@ func fakeController(t *testing.T, c client.Client, input string) {
 				u := o.Unstructured()
 				u.SetLabels(map[string]string{templatesv1.LabelOwner: string(i.UID)})
 				u.SetAnnotations(map[string]string{templatesv1.AnnotationOwner: i.Key(), template.AnnotationObject: o.QualifiedID().String()})
-				template.RecordKeys(o, result.Random)
+				template.RecordKeys(o, result.Random, result.Instance)
 				check(t, c.Apply(t.Context(), client.ApplyConfigurationFromUnstructured(u), client.FieldOwner(template.FieldManager)))
 				i.Status.Kinds = append(i.Status.Kinds, templatesv1.RenderedKind{APIVersion: u.GetAPIVersion(), Kind: u.GetKind()})
 			}

@@ -16,7 +16,7 @@ import (
 
 // compare plans the creates and updates from an instance's live objects to the objects rendered after an edit, and
 // returns the obsolete objects. Where possible, it finds updates by comparing the renders before and after the edit,
-// because live objects also hold defaults and other writers' fields. restored is live with the saved keys that return.
+// because live objects also hold defaults and other writers' fields. restored is KeyPlan.Secrets.
 func compare(live, restored, adoptable map[manifest.ID]manifest.Object, before, after template.Result, ignoreFields []string) (plan templatesv1.Plan, obsolete manifest.Set, err error) {
 	add := func(action templatesv1.Action, o manifest.Object, fields []string) {
 		plan.Add(change(action, o, redactAll(fields, after, before)))

@@ -27,7 +27,7 @@ type diffReport struct {
 	DryRuns dryRunReport               `json:"dryRuns"`
 	// HeldParents would hold the data that their children delete together.
 	HeldParents []string `json:"heldParents,omitempty"`
-	// VolumesUnchecked is true if the caller may not list the PVCs that make a custom resource data.
+	// VolumesUnchecked is true if the caller may not list the PVCs that make a custom resource data, or that keep a key.
 	VolumesUnchecked bool `json:"volumesUnchecked,omitempty"`
 
 	changedRandom []templatesv1.RandomFields // of the objects that change, or whose random fields do
@@ -49,7 +49,7 @@ type instanceDiff struct {
 	Waits map[string]prune.Reason `json:"waits,omitempty"`
 	// Revoked are the objects that lose their members at once, although they wait or are orphaned.
 	Revoked []string `json:"revoked,omitempty"`
-	// Keys are the random keys that the plan retires or restores.
+	// Keys are the random keys that the plan changes, or that keep a fixed value.
 	Keys []keyChange `json:"keys,omitempty"`
 
 	template      types.NamespacedName

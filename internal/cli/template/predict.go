@@ -40,6 +40,7 @@ type predictor struct {
 	unrendered map[string]string                      // by family, the key of an instance that cannot render after the edit
 	blockers   map[string]string                      // unrendered of the previous run
 	refused    map[string][]templatesv1.ObjectFailure // by instance, in the dry runs of the previous run
+	dropped    sets.Set[manifest.ID]                  // obsolete of the previous run
 	unaffected []template.Result                      // not evaluated
 
 	orphanedNamespaces sets.Set[string] // by the plans so far
@@ -48,6 +49,7 @@ type predictor struct {
 // predict reports what the controller would do if edited were applied.
 func predict(ctx context.Context, r template.Renderer, source *liveSource, dryRuns *dryRunner, live []*templatesv1.TemplateInstance, edited template.Resources, now time.Time) (*diffReport, error) {
 	refused := map[string][]templatesv1.ObjectFailure{}
+	dropped := sets.New[manifest.ID]()
 	run := func(handovers map[manifest.ID]obsoleteObject, blockers map[string]string) *predictor {
 		p := &predictor{
 			renderer:   r,
@@ -67,6 +69,7 @@ func predict(ctx context.Context, r template.Renderer, source *liveSource, dryRu
 			unrendered: map[string]string{},
 			blockers:   blockers,
 			refused:    refused,
+			dropped:    dropped,
 
 			orphanedNamespaces: sets.New[string](),
 		}
@@ -86,6 +89,9 @@ func predict(ctx context.Context, r template.Renderer, source *liveSource, dryRu
 
 	p := run(nil, nil)
 	handovers := p.findHandovers(ctx)
+	for _, o := range p.obsolete {
+		dropped.Insert(o.QualifiedID())
+	}
 	if len(p.obsolete) > 0 && len(handovers)+len(p.unrendered) > 0 { // known only once all instances are rendered
 		p = run(handovers, p.unrendered)
 	}
@@ -113,7 +119,7 @@ func predict(ctx context.Context, r template.Renderer, source *liveSource, dryRu
 	}
 
 	p.report.DryRuns = dryRuns.report
-	p.report.VolumesUnchecked = len(p.obsolete) > 0 && source.owners.Denied()
+	p.report.VolumesUnchecked = source.claimsDenied || (len(p.obsolete) > 0 && source.owners.Denied())
 	slices.SortStableFunc(p.report.Instances, func(a, b instanceDiff) int { return b.severity() - a.severity() })
 	p.report.Objects.Data = template.ListData(p.data, len(p.data))
 	return &p.report, ctx.Err()
@@ -247,9 +253,12 @@ func (p *predictor) plan(ctx context.Context, t *templatesv1.Template, live *tem
 	before := p.deployed(ctx, live, after.Ancestors)
 	d := p.newDiff(live, before.Result, after.Result)
 	existing := p.findExisting(ctx, &d, owned, after.Result)
-	returning := p.returningKeys(ctx, existing.writable, after.Result)
-	restored := template.WithKeys(d.Instance, owned, returning)
-	plan, obsolete, err := compare(owned, restored, existing.writable, before.Result, after.Result, t.Spec.IgnoreFields)
+	keys, err := p.planKeys(ctx, live, d.path[0], existing.writable, after.Result)
+	if err != nil {
+		return d, err
+	}
+
+	plan, obsolete, err := compare(owned, keys.Secrets, existing.writable, before.Result, after.Result, t.Spec.IgnoreFields)
 	if err != nil {
 		return d, err
 	}
@@ -269,8 +278,8 @@ func (p *predictor) plan(ctx context.Context, t *templatesv1.Template, live *tem
 	}
 
 	d.excludeFailures()
-	p.planRetiredKeys(ctx, &d, existing.writable, after.Result)
-	d.addReturningKeys(returning, after.Result)
+	p.planRetiredKeys(ctx, &d, keys.Live, after.Result)
+	d.addKeyChanges(keys, after.Result)
 	d.values = describeChanges(d.Plan.Changes, before, after)
 	d.writes = plannedWrites(d.Plan, existing, after.Result, t.Spec.IgnoreFields)
 	d.rendered = template.QualifiedIDs(after.Objects)

@@ -32,7 +32,7 @@ func (p *pass) converge(ctx context.Context, desired *render, observed observati
 	if err != nil {
 		return err
 	}
-	saveErr := p.keys.saveBeforeApply(ctx, desired, changes.observed) // checked last, so that it delays no revocation
+	saveErr := p.keys.saveBeforeApply(ctx, desired, changes.observed, keys) // checked last, so that it delays no revocation
 	if saveErr != nil {
 		if changes, err = p.writer.dryRun(ctx, desired, changes.observed, keys); err != nil {
 			return err
@@ -56,6 +56,11 @@ func (p *pass) converge(ctx context.Context, desired *render, observed observati
 	}
 	if err := p.keys.settle(ctx, keys.saved); err != nil {
 		return err
+	}
+	if saveErr == nil && p.failures.count()+len(report.Waiting) == 0 {
+		if err := p.keys.unshare(ctx, keys.Resumed); err != nil {
+			return err
+		}
 	}
 
 	missing := observed.partial.missing

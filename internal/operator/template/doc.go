@@ -6,7 +6,7 @@
 //	Stage       Input                                       Result
 //	renderer    the instance, its Template and its sources  render
 //	observer    render, the recorded scopes                 observation
-//	keyStore    render, observation                         liveKeys
+//	keyStore    render, observation                         liveKeys, which holds the KeyPlan
 //	writer      render, observation, liveKeys               changeset, and then apply.Report
 //	pruner      render, observation, a prune.Mode           pruning, which holds the prune.Plan
 //	childBrake  the results of the children                 prune.Verdict

@@ -40,7 +40,9 @@ func (k *keyStore) save(ctx context.Context, desired *render, observed observati
 	}
 
 	var retired []string
-	defer func() { k.announce(corev1.EventTypeNormal, "KeyRetired", "removed the obsolete key ", retired) }()
+	defer func() {
+		k.events.announceKeys(corev1.EventTypeNormal, "KeyRetired", "removed the obsolete key ", retired)
+	}()
 
 	for _, field := range k.rendering.random.RetiredKeys(live, want) {
 		isSaved := slices.ContainsFunc(saved, func(key template.SavedKey) bool {
@@ -56,27 +58,69 @@ func (k *keyStore) save(ctx context.Context, desired *render, observed observati
 			continue
 		}
 
-		secret := key.Encode(k.root())
-		err := k.client.Create(ctx, secret, client.FieldOwner(Name))
+		key.Shared = key.Shared && !desired.random.RendersElsewhere(key)
+		key, err := k.create(ctx, key)
 		if apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) { // that deletes the keys anyway
 			break
 		}
-		if quota := apply.ExceededQuota(err); quota != "" {
-			return cached, fault.New(fault.Cluster, "cannot save the obsolete key %s: ResourceQuota %s is full", key, quota).
-				WithHint("raise that quota, or delete another Secret in namespace %s", id.Namespace)
-		}
 		if err != nil {
-			return cached, apply.RequestError(err, "create the Secret that saves the obsolete key %s of %s", field, id)
+			return cached, err
 		}
-
-		key.Name = secret.Name
 		retired = append(retired, describeSaved(key))
-		if k.savedIn.add(k.root(), id.Namespace) {
-			k.schedule.wake(k.root())
-		}
 	}
 
 	return live, nil
+}
+
+// create stores a key in its namespace, and returns it with its name.
+func (k *keyStore) create(ctx context.Context, key template.SavedKey) (template.SavedKey, error) {
+	namespace := key.Secret.Namespace
+	secret := key.Encode(k.root())
+	err := k.client.Create(ctx, secret, client.FieldOwner(Name))
+	if quota := apply.ExceededQuota(err); quota != "" {
+		return key, fault.New(fault.Cluster, "cannot save the obsolete key %s: ResourceQuota %s is full", key, quota).
+			WithHint("raise that quota, or delete another Secret in namespace %s", namespace)
+	}
+	if err != nil {
+		return key, apply.RequestError(err, "create the Secret that saves the obsolete key %s", key)
+	}
+
+	if k.savedIn.add(k.root(), namespace) {
+		k.schedule.wake(k.root())
+	}
+	k.wakeReaders(namespace)
+	key.Name = secret.Name
+	return key, nil
+}
+
+// wakeReaders lets a namespace's next tenant withhold a key that was saved after its arrival. A few suffice where many
+// tenants share the namespace.
+func (k *keyStore) wakeReaders(namespace string) {
+	const maxWoken = 5
+	readers := k.readers.forget(namespace).Delete(k.instance.Key())
+	for _, reader := range first(readers.UnsortedList(), maxWoken) {
+		k.schedule.wake(reader)
+	}
+}
+
+// saveReplaced saves a fixed value before a random one replaces it.
+func (k *keyStore) saveReplaced(ctx context.Context, key template.SavedKey) error {
+	saved, err := k.listIn(ctx, key.Secret.Namespace)
+	if err != nil {
+		return err
+	}
+	isSaved := slices.ContainsFunc(saved, func(other template.SavedKey) bool {
+		return other.String() == key.String() && other.Value == key.Value
+	})
+	if isSaved {
+		return nil
+	}
+
+	key, err = k.create(ctx, key)
+	if err == nil {
+		k.events.record(corev1.EventTypeNormal, "FixedValueReplaced", "a random value replaces the fixed "+describeSaved(key))
+	}
+	return err
 }
 
 // noteOrphans finds the namespaces in which even a shared key is saved. It stores them before their data is orphaned,
@@ -157,22 +201,35 @@ func (k *keyStore) losingKeys(desired *render, observed observation) iter.Seq2[m
 	}
 }
 
-// saveBeforeApply saves the keys that applying the desired Secrets removes. If that fails for a Secret, it withholds the
+// saveBeforeApply saves the keys and fixed values that applying the desired Secrets removes. If that fails for a Secret, it withholds the
 // Secret, and returns the first such error. This is not an object failure, which would postpone other pruning.
-func (k *keyStore) saveBeforeApply(ctx context.Context, desired *render, observed observation) (firstErr error) {
+func (k *keyStore) saveBeforeApply(ctx context.Context, desired *render, observed observation, keys liveKeys) (firstErr error) {
 	skipped := sets.New[manifest.ID]()
+	skip := func(id manifest.ID, err error) {
+		if firstErr == nil {
+			firstErr = because("PruneFailed", err)
+		}
+		skipped.Insert(id)
+	}
+
 	for live, want := range k.losingKeys(desired, observed) {
 		if k.failures.has(want.QualifiedID()) {
 			continue
 		}
 		if _, err := k.save(ctx, desired, observed, live, want); err != nil {
-			if firstErr == nil {
-				firstErr = because("PruneFailed", err)
-			}
-			skipped.Insert(want.QualifiedID())
+			skip(want.QualifiedID(), err)
 			k.access.noteRemaining(live)
 		}
 	}
+	for _, key := range keys.Replaced {
+		if k.failures.has(key.Secret) {
+			continue
+		}
+		if err := k.saveReplaced(ctx, key); err != nil {
+			skip(key.Secret, err)
+		}
+	}
+
 	if firstErr != nil {
 		desired.withhold(func(o manifest.Object) bool { return skipped.Has(o.QualifiedID()) })
 	}

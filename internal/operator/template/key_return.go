@@ -8,6 +8,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -32,7 +33,11 @@ type keyStore struct {
 	failures   *failureSet
 	access     *accessRevoker
 	left       *leftData
-	savedIn    *namespacesByRoot
+	instances  instanceCache
+	tenants    *tenantKeys
+	withheld   *withheldKeys
+	savedIn    *sharedSets
+	readers    *sharedSets
 	rendering  *rendering
 
 	instance *templatesv1.TemplateInstance
@@ -55,42 +60,93 @@ func (k *keyStore) listIn(ctx context.Context, namespace string) ([]template.Sav
 	return k.list(ctx, client.InNamespace(namespace), client.HasLabels{templatesv1.LabelSavedKey})
 }
 
-// findSaved returns the saved keys of the desired Secrets, from the namespaces in which a key is missing. It checks the
-// others once per render, in case an earlier pass could not settle them. The Secrets must have been read first, because a key
-// is saved before it is removed.
-func (k *keyStore) findSaved(ctx context.Context, desired *render, secrets map[manifest.ID]manifest.Object) (found []template.SavedKey, _ error) {
+// findSaved returns the saved keys of the namespaces in which a key is missing, and then also those of the instance that are
+// stored elsewhere. It checks the other namespaces once per render, and after a key was saved there. The Secrets must have been
+// read first, because a key is saved before it is removed.
+func (k *keyStore) findSaved(ctx context.Context, desired *render, secrets map[manifest.ID]manifest.Object) (found []template.SavedKey, listed sets.Set[string], _ error) {
 	last := k.rendering
 	namespaces := sets.New[string]()
-	for _, want := range desired.objects {
-		id := want.QualifiedID()
+	anyMissing := false
+	for _, id := range template.QualifiedIDs(desired.objects) {
 		fields := last.random[id]
-		unchecked := len(fields.Generated) > 0 && !last.checked.Has(id.Namespace)
-		if unchecked || lacksKeys(secrets[id.Unversioned()], fields) {
+		if len(fields.Generated) == 0 {
+			continue
+		}
+		if k.readers.add(id.Namespace, k.instance.Key()) {
+			last.checked.Delete(id.Namespace)
+		}
+		missing := fields.MayNeedSavedKeys(k.instance.Key(), secrets[id.Unversioned()])
+		if missing || !last.checked.Has(id.Namespace) {
 			namespaces.Insert(id.Namespace)
 		}
+		anyMissing = anyMissing || missing
 	}
+
 	for _, namespace := range sets.List(namespaces) {
 		saved, err := k.listIn(ctx, namespace)
 		if err != nil && !k.namespaces.deletedWith(ctx, scope{namespace: namespace}, err) {
+			return nil, nil, err
+		}
+		found = append(found, saved...)
+	}
+	if !anyMissing {
+		return found, namespaces, nil
+	}
+
+	shared, err := k.findShared(ctx, namespaces)
+	if err != nil {
+		return nil, nil, err
+	}
+	withheld, err := k.tenants.findWithheld(ctx, k.instance.Key()) // last, because a key is withheld before it is deleted
+	return slices.Concat(found, shared, withheld), namespaces, err
+}
+
+// findShared returns the shared keys that the instance has saved outside the listed namespaces.
+func (k *keyStore) findShared(ctx context.Context, listed sets.Set[string]) (found []template.SavedKey, _ error) {
+	namespaces := k.savedIn.get(k.root())
+	if root := k.instances.get(ctx, k.root()); root != nil {
+		namespaces.Insert(template.CheckpointOf(root).SavedKeysIn...)
+	}
+	namespaces = namespaces.Difference(listed)
+	if len(namespaces) == 0 {
+		return nil, nil
+	}
+
+	searched, err := k.widen(ctx, sets.List(namespaces))
+	if err != nil {
+		return nil, err
+	}
+	own := client.MatchingLabels{template.LabelSharedBy: template.SavedKeyLabel(k.instance.Key())}
+	for _, namespace := range searched {
+		saved, err := k.list(ctx, client.InNamespace(namespace), own)
+		if err != nil && !apierrors.IsForbidden(err) { // the permission may have ended with the tenant
 			return nil, err
 		}
-		last.checked.Insert(namespace)
-		for _, key := range saved {
-			if !key.Superseded && len(last.random[key.Secret].Generated) > 0 {
-				found = append(found, key)
-				last.checked.Delete(namespace)
-			}
+		found = append(found, saved...)
+	}
+	return slices.DeleteFunc(found, func(key template.SavedKey) bool { return listed.Has(key.Secret.Namespace) }), nil
+}
+
+// noteUnsettled returns the saved keys that settle must check. The listed namespaces without any need no further list.
+func (k *keyStore) noteUnsettled(saved []template.SavedKey, listed sets.Set[string], plan template.KeyPlan) (unsettled []template.SavedKey) {
+	last := k.rendering
+	maps.Copy(last.checked, listed)
+	for _, key := range saved {
+		rendered := len(last.random[key.Secret].Generated) > 0
+		if rendered && !key.Superseded && !slices.Contains(plan.Withheld, key) {
+			unsettled = append(unsettled, key)
+			last.checked.Delete(key.Secret.Namespace)
 		}
 	}
-	return found, nil
+	return unsettled
 }
 
 // settle follows an apply. It deletes the saved keys that are live again, and marks those that have another value.
 func (k *keyStore) settle(ctx context.Context, saved []template.SavedKey) error {
 	var restored, superseded []string
 	defer func() {
-		k.announce(corev1.EventTypeNormal, "KeyRestored", "restored the saved key ", restored)
-		k.announce(corev1.EventTypeWarning, "KeySuperseded", "another value replaces the key ", superseded)
+		k.events.announceKeys(corev1.EventTypeNormal, "KeyRestored", "restored the saved key ", restored)
+		k.events.announceKeys(corev1.EventTypeWarning, "KeySuperseded", "another value replaces the key ", superseded)
 	}()
 
 	settled := sets.New[string]()
@@ -119,7 +175,8 @@ func (k *keyStore) settle(ctx context.Context, saved []template.SavedKey) error 
 			continue
 		}
 
-		if err := k.supersede(ctx, key); err != nil {
+		key.Superseded = true
+		if err := k.update(ctx, key); err != nil {
 			return err
 		}
 
@@ -130,29 +187,55 @@ func (k *keyStore) settle(ctx context.Context, saved []template.SavedKey) error 
 	return nil
 }
 
+// unshare follows an apply. A shared key that is live again must not return once more, after the user has replaced it.
+func (k *keyStore) unshare(ctx context.Context, resumed []template.SavedKey) error {
+	for _, key := range resumed {
+		key.Shared = false
+		if err := k.update(ctx, key); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 func secretOf(key template.SavedKey) *corev1.Secret {
 	return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: key.Secret.Namespace, Name: key.Name}}
 }
 
 func (k *keyStore) delete(ctx context.Context, key template.SavedKey) error {
+	if key.IsWithheld() {
+		return k.withheld.delete(ctx, key)
+	}
 	if err := client.IgnoreNotFound(k.client.Delete(ctx, secretOf(key))); err != nil {
 		return apply.RequestError(err, "delete %s", key.Location())
 	}
 	return nil
 }
 
-func (k *keyStore) supersede(ctx context.Context, key template.SavedKey) error {
-	marked := secretOf(key)
-	marked.Annotations = map[string]string{template.AnnotationSuperseded: "true"}
-	return patchError(k.client.Patch(ctx, marked, client.MergeFrom(secretOf(key))), key.Location().String())
+// update stores that a key is superseded, or no longer shared.
+func (k *keyStore) update(ctx context.Context, key template.SavedKey) error {
+	if key.IsWithheld() {
+		return k.withheld.add(ctx, key)
+	}
+
+	before := secretOf(key)
+	after := secretOf(key)
+	if key.Superseded {
+		after.Annotations = map[string]string{template.AnnotationSuperseded: "true"}
+	}
+	if !key.Shared {
+		before.Labels = map[string]string{templatesv1.LabelSavedKey: key.Root, template.LabelSharedBy: ""}
+		after.Labels = map[string]string{templatesv1.LabelSavedKey: key.Root}
+	}
+	return patchError(k.client.Patch(ctx, after, client.MergeFrom(before)), key.Location().String())
 }
 
 func describeSaved(key template.SavedKey) string {
 	return fmt.Sprintf("%s (saved in %s)", key, key.Location())
 }
 
-func (k *keyStore) announce(kind, reason, prefix string, keys []string) {
+func (e *eventLog) announceKeys(kind, reason, prefix string, keys []string) {
 	if len(keys) > 0 {
-		k.events.record(kind, reason, prefix+fault.JoinFirst(keys))
+		e.record(kind, reason, prefix+fault.JoinFirst(keys))
 	}
 }

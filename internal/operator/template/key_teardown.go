@@ -3,13 +3,12 @@ package template
 import (
 	"context"
 	"fmt"
-	"sync"
+	"slices"
 
 	authorizationv1 "k8s.io/api/authorization/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
@@ -24,39 +23,6 @@ import (
 
 const maxLeftNamespaces = 500 // in the checkpoint
 
-// namespacesByRoot collects namespaces by root instance, for the root's checkpoint.
-type namespacesByRoot struct {
-	mu     sync.Mutex
-	byRoot map[string]sets.Set[string]
-}
-
-// add reports whether the namespace is new.
-func (s *namespacesByRoot) add(root, namespace string) bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.byRoot == nil {
-		s.byRoot = map[string]sets.Set[string]{}
-	}
-	if s.byRoot[root] == nil {
-		s.byRoot[root] = sets.New[string]()
-	}
-	known := s.byRoot[root].Has(namespace)
-	s.byRoot[root].Insert(namespace)
-	return !known
-}
-
-func (s *namespacesByRoot) get(root string) sets.Set[string] {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.byRoot[root].Clone()
-}
-
-func (s *namespacesByRoot) forget(root string) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	delete(s.byRoot, root)
-}
-
 // deleteAll deletes the keys that a root instance and its descendants have saved, except beside left data. It searches
 // all namespaces if it may, because the recorded ones can be incomplete. A missing permission does not block the teardown.
 func (k *keyStore) deleteAll(ctx context.Context, family template.Family) error {
@@ -65,13 +31,9 @@ func (k *keyStore) deleteAll(ctx context.Context, family template.Family) error 
 	if k.instance.Parent() != "" || !mayHaveKeys || family.KeepsData {
 		return nil
 	}
-	review := &authorizationv1.SelfSubjectAccessReview{}
-	review.Spec.ResourceAttributes = &authorizationv1.ResourceAttributes{Verb: "list", Resource: "secrets"}
-	if err := k.client.Create(ctx, review); err != nil {
-		return apply.RequestError(err, "check the permission to list Secrets")
-	}
-	if review.Status.Allowed {
-		namespaces = []string{metav1.NamespaceAll}
+	namespaces, err := k.widen(ctx, namespaces)
+	if err != nil {
+		return err
 	}
 	for _, namespace := range namespaces {
 		err := k.deleteIn(ctx, namespace)
@@ -82,7 +44,26 @@ func (k *keyStore) deleteAll(ctx context.Context, family template.Family) error 
 			k.events.record(corev1.EventTypeWarning, "SavedKeysRemain", err.Error())
 		}
 	}
-	return nil
+
+	withheld, err := k.withheld.list(ctx)
+	if err != nil {
+		return err
+	}
+	label := template.SavedKeyLabel(k.instance.Key())
+	return k.deleteUnneeded(ctx, slices.DeleteFunc(slices.Clone(withheld), func(key template.SavedKey) bool { return key.Root != label }))
+}
+
+// widen replaces the namespaces to search for saved keys with all, if the controller may list Secrets there.
+func (k *keyStore) widen(ctx context.Context, namespaces []string) ([]string, error) {
+	review := &authorizationv1.SelfSubjectAccessReview{}
+	review.Spec.ResourceAttributes = &authorizationv1.ResourceAttributes{Verb: "list", Resource: "secrets"}
+	if err := k.client.Create(ctx, review); err != nil {
+		return nil, apply.RequestError(err, "check the permission to list Secrets")
+	}
+	if review.Status.Allowed {
+		return []string{metav1.NamespaceAll}, nil
+	}
+	return namespaces, nil
 }
 
 func (k *keyStore) deleteIn(ctx context.Context, namespace string) error {
@@ -91,7 +72,11 @@ func (k *keyStore) deleteIn(ctx context.Context, namespace string) error {
 	if err != nil {
 		return err
 	}
+	return k.deleteUnneeded(ctx, saved)
+}
 
+// deleteUnneeded deletes saved keys, except those of the namespaces with left data.
+func (k *keyStore) deleteUnneeded(ctx context.Context, saved []template.SavedKey) error {
 	left := k.left.namespaces(ctx)
 	var kept []string
 	for _, key := range saved {
@@ -103,7 +88,7 @@ func (k *keyStore) deleteIn(ctx context.Context, namespace string) error {
 			return err
 		}
 	}
-	k.announce(corev1.EventTypeNormal, "SavedKeysRemain", "the remaining data may need the key ", kept)
+	k.events.announceKeys(corev1.EventTypeNormal, "SavedKeysRemain", "the remaining data may need the key ", kept)
 	return nil
 }
 

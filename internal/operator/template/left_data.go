@@ -14,7 +14,7 @@ import (
 // leftData tracks the namespaces in which a root instance or its descendants orphan or hand over data.
 type leftData struct {
 	instances  instanceCache
-	dataLeftIn *namespacesByRoot
+	dataLeftIn *sharedSets
 	schedule   scheduler
 	store      *instanceStore
 	instance   *templatesv1.TemplateInstance

@@ -2,6 +2,7 @@ package template
 
 import (
 	"context"
+	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
@@ -15,8 +16,7 @@ import (
 
 // liveKeys are the values that the random fields of a render keep.
 type liveKeys struct {
-	secrets   map[manifest.ID]manifest.Object     // the live ones, by unversioned ID
-	restored  map[manifest.ID]manifest.Object     // the same, with the returning keys
+	template.KeyPlan
 	saved     []template.SavedKey                 // of the desired Secrets
 	returning map[manifest.ID][]template.SavedKey // those of them that are missing, by Secret
 
@@ -26,7 +26,8 @@ type liveKeys struct {
 	stable   stableFields
 }
 
-// findLive reads the live and the saved keys of the desired Secrets.
+// findLive reads the live and the saved keys of the desired Secrets. Unless the instance is suspended, it also withholds
+// those of former tenants, before the instance grants any access.
 func (k *keyStore) findLive(ctx context.Context, desired *render, observed observation) (liveKeys, error) {
 	secrets := map[manifest.ID]manifest.Object{}
 	for _, o := range observed.Owned {
@@ -37,24 +38,37 @@ func (k *keyStore) findLive(ctx context.Context, desired *render, observed obser
 	if err := k.read(ctx, secrets); err != nil {
 		return liveKeys{}, err
 	}
-	saved, err := k.findSaved(ctx, desired, secrets)
+	saved, listed, err := k.findSaved(ctx, desired, secrets)
 	if err != nil {
 		return liveKeys{}, err
 	}
 
-	instance := k.instance.Key()
-	returning := desired.random.ReturningKeys(instance, secrets, saved, k.now())
-	keys := liveKeys{
-		secrets:   secrets,
-		restored:  template.WithKeys(instance, secrets, returning),
-		saved:     saved,
-		returning: map[manifest.ID][]template.SavedKey{},
+	plan, err := desired.random.PlanKeys(template.KeyInventory{
+		Instance: k.instance,
+		Rendered: desired.ids,
+		Live:     secrets,
+		Saved:    saved,
+		Claims:   func(namespace string) (manifest.Set, error) { return k.tenants.listClaims(ctx, namespace) },
+		Renders: func(instance string, matches func(manifest.ID) bool) (bool, error) {
+			return k.tenants.renders(ctx, instance, matches)
+		},
+		Now: k.now(),
+	})
+	if err != nil {
+		return liveKeys{}, err
 	}
-	for _, key := range returning {
+	if !k.instance.Spec.Suspend {
+		if err := k.tenants.withhold(ctx, plan.Withheld, secrets); err != nil {
+			return liveKeys{}, err
+		}
+	}
+
+	keys := liveKeys{KeyPlan: plan, saved: k.noteUnsettled(saved, listed, plan), returning: map[manifest.ID][]template.SavedKey{}}
+	for _, key := range plan.Returning {
 		keys.returning[key.Secret] = append(keys.returning[key.Secret], key)
 	}
 	if desired.random.NeedsLiveKeys() {
-		keys.resolved = desired.random.Resolve(instance, keys.restored)
+		keys.resolved = desired.random.Resolve(k.instance.Key(), keys.Secrets)
 		keys.digest = keys.resolved.Digest()
 		keys.stable = newStableFields(k.instance, desired, keys.digest)
 	}
@@ -68,7 +82,7 @@ func (k *keyStore) read(ctx context.Context, secrets map[manifest.ID]manifest.Ob
 	copiesDeployed := k.store.status.Applied && random.HasFieldsOutsideKeys()
 	needsValues := random.NeedsLiveKeys()
 	for id, fields := range random {
-		needed := (needsValues && fields.HasKeys()) || lacksKeys(secrets[id.Unversioned()], fields)
+		needed := (needsValues && fields.HasKeys()) || fields.LacksKeys(secrets[id.Unversioned()])
 		if !needed {
 			continue
 		}
@@ -91,12 +105,35 @@ func (k *keyStore) read(ctx context.Context, secrets map[manifest.ID]manifest.Ob
 	return nil
 }
 
-// list describes the random fields for the status.
-func (k liveKeys) list(instance string, random template.Random) []templatesv1.RandomFields {
-	if k.resolved == nil {
-		return withFormerOwners(instance, random.List(), k.restored)
+// describe lists the random fields for the status.
+func (k *keyStore) describe(ctx context.Context, desired *render, keys liveKeys) []templatesv1.RandomFields {
+	list := desired.random.List()
+	if keys.resolved != nil {
+		list = keys.resolved.List()
 	}
-	return withFormerOwners(instance, k.resolved.List(), k.restored)
+	for i, fields := range list {
+		if len(fields.Kept) > 0 {
+			list[i].InheritedFrom = k.formerOwner(ctx, keys.Secrets[template.SecretOf(fields).Unversioned()])
+			list[i].Fixed = keys.Fixed(fields)
+		}
+	}
+	return list
+}
+
+// formerOwner returns the other instance that had a Secret first, unless that was this one under another name.
+func (k *keyStore) formerOwner(ctx context.Context, secret manifest.Object) string {
+	annotations := secret.Unstructured().GetAnnotations()
+	former := template.FormerOwner(k.instance.Key(), annotations)
+	if former == "" || former == k.instance.Key() {
+		return ""
+	}
+
+	predecessor := k.instances.get(ctx, former)
+	isGone := predecessor == nil || !isActive(predecessor, nil)
+	if isGone && template.HasOneTenancy(k.instance, annotations) {
+		return ""
+	}
+	return former
 }
 
 // writeTo makes the desired objects agree with the live and the returning keys.
@@ -106,6 +143,9 @@ func (k liveKeys) writeTo(instance string, desired *render) {
 	}
 	for _, want := range desired.objects {
 		k.restoreMissing(instance, want, manifest.Object{})
+		if k.Record(want) {
+			object.Stamp(want)
+		}
 	}
 }
 
@@ -130,7 +170,8 @@ func (k liveKeys) preserver(instance string, desired *render) func(want, live ma
 	})
 	return func(want, live map[string]any) {
 		wantObject := manifest.Object{Tree: want}
-		liveObject := manifest.Object{Tree: live}
+		liveObject := k.Preserved(manifest.Object{Tree: live})
+		live = liveObject.Tree
 		if k.resolved != nil {
 			if k.resolved.KeepWithheld(want, live) {
 				object.Stamp(wantObject)
@@ -145,9 +186,21 @@ func (k liveKeys) preserver(instance string, desired *render) func(want, live ma
 // checkCreates ends the pass if a Secret was deleted after findSaved, which may then have missed its saved keys.
 func (k liveKeys) checkCreates(random template.Random, creates []manifest.ID, failed func(manifest.ID) bool) error {
 	for _, id := range creates {
-		_, existed := k.secrets[id.Unversioned()]
+		_, existed := k.Live[id.Unversioned()]
 		if existed && len(random[id].Generated) > 0 && !failed(id) {
 			return fault.New(fault.Conflict, "%s was deleted concurrently", id)
+		}
+	}
+	return nil
+}
+
+// checkTakeovers ends the pass if a Secret was left to the instance after findLive, which has then not checked its tenant.
+func (k liveKeys) checkTakeovers(random template.Random, observed observation) error {
+	for _, o := range observed.Owned {
+		id := o.QualifiedID()
+		withheld := slices.ContainsFunc(k.Withheld, func(key template.SavedKey) bool { return key.Secret == id })
+		if len(random[id].Generated) > 0 && k.Live[id.Unversioned()].Tree == nil && template.HoldsKeys(o) && !withheld {
+			return fault.New(fault.Conflict, "%s was modified concurrently", id)
 		}
 	}
 	return nil

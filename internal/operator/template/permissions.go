@@ -3,6 +3,7 @@ package template
 import (
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/operator"
+	"zaentrum.io/zae/internal/template"
 )
 
 // Permissions lists what the controller itself needs. Extensions grant access to the kinds that they read and render.
@@ -44,6 +45,15 @@ func (c templateController) Permissions() (all []operator.Permission) {
 		Purpose:  "find the volumes that a custom resource owns or that a key may open",
 		Impact:   "such a resource is pruned at once, and a key may pass to another tenant",
 	}, "list")
+
+	add(operator.Permission{
+		Resource:  "secrets",
+		Name:      template.WithheldKeysSecret,
+		Namespace: c.Namespace,
+		Optional:  true,
+		Purpose:   "withhold the keys of a namespace's former tenant",
+		Impact:    "a key may pass to another tenant",
+	}, "get", "patch")
 
 	if c.Webhook != nil {
 		add(operator.Permission{

@@ -11,7 +11,6 @@ import (
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply"
 	"zaentrum.io/zae/internal/kube/manifest"
-	"zaentrum.io/zae/internal/template"
 )
 
 // noteWritten remembers the Secrets that may hold the keys of this rendering.
@@ -32,22 +31,6 @@ func (r *rendering) wouldRestoreKey(secrets map[manifest.ID]manifest.Object) boo
 		}
 	}
 	return false
-}
-
-// withFormerOwners sets InheritedFrom, and returns the list.
-func withFormerOwners(instance string, list []templatesv1.RandomFields, secrets map[manifest.ID]manifest.Object) []templatesv1.RandomFields {
-	for i, fields := range list {
-		id := manifest.ID{APIVersion: secretKind.Version, Kind: fields.Kind, Namespace: fields.Namespace, Name: fields.Name}
-		former := template.FormerOwner(instance, secrets[id.Unversioned()].Unstructured().GetAnnotations())
-		if len(fields.Kept) > 0 && former != instance {
-			list[i].InheritedFrom = former
-		}
-	}
-	return list
-}
-
-func lacksKeys(secret manifest.Object, fields template.RandomObject) bool {
-	return slices.ContainsFunc(fields.Generated, func(key string) bool { return template.LacksKey(secret, key) })
 }
 
 func readSecret(ctx context.Context, reader client.Reader, id manifest.ID) (manifest.Object, error) {
@@ -73,6 +56,14 @@ func (s *statusReport) reportDifferingKeys() {
 	s.MessageRoutine = false
 	s.Message += fmt.Sprintf("; a shared key differs in %s; to make its copies equal, see: zae template status %s -n %s",
 		summarize(secrets), s.instance.Name, s.instance.Namespace)
+}
+
+// reportStayingKeys names the permission without which a key was not replaced.
+func (s *statusReport) reportStayingKeys() {
+	if cause := s.rendering.keysStay; cause != nil {
+		s.MessageRoutine = false
+		s.Message += "; kept a former tenant's key or a fixed value: " + cause.Error()
+	}
 }
 
 // keptPaths returns the kept keys in the syntax of ignoreFields.

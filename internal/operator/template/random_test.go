@@ -91,7 +91,7 @@ func TestRandomFields_FollowTheirInputsAndKeys(t *testing.T) {
 		f.await("x", "Ready")
 	}
 	f.instance("x", literal("a"))
-	f.equal(f.await("x", "Ready").Random, fmt.Sprintf("[{Secret %s s [key] false [] 0 [] } {ConfigMap %[1]s c [] false [data.checksum] 0 [] }]", f.ns))
+	f.equal(f.await("x", "Ready").Random, fmt.Sprintf("[{Secret %s s [key] false [] 0 []  []} {ConfigMap %[1]s c [] false [data.checksum] 0 []  []}]", f.ns))
 	key, err := base64.StdEncoding.DecodeString(f.field(secretKind, "s", "data", "key").(string))
 	f.must(err)
 	checksum := value("checksum")

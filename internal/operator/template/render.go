@@ -149,6 +149,7 @@ type rendering struct {
 	written   sets.Set[manifest.ID] // see noteWritten
 	checked   sets.Set[string]      // the namespaces in which no saved key awaits keyStore.settle
 	differing []manifest.ID         // see Keys.Differing
+	keysStay  error                 // the missing permission because of which a key was not replaced
 	err       error
 	retryAt   time.Time
 	admitted  manifest.Set // after an error; see renderAdmitted
@@ -195,7 +196,7 @@ func (r *renderer) redrawIfStale(ctx context.Context, desired *render, keys live
 	if outdated {
 		*r.drift = driftBackoff{} // following a new key is not a correction of drift
 	}
-	if outdated || last.wouldRestoreKey(keys.secrets) {
+	if outdated || last.wouldRestoreKey(keys.Live) {
 		*last = r.newRendering(ctx, desired.parameters, last.inputs)
 		return true
 	}

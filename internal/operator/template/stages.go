@@ -90,6 +90,7 @@ func (r *reconciler) newPass(ctx context.Context, renderer *renderer, state *ins
 		instance: instance,
 	}
 	left := &leftData{instances: r.instances, dataLeftIn: &r.dataLeftIn, schedule: schedule, store: store, instance: instance, root: root}
+	withheld := &withheldKeys{client: r.client, live: r.live, namespace: r.Namespace, now: r.Now}
 	keys := &keyStore{
 		client:     r.client,
 		live:       r.live,
@@ -101,11 +102,24 @@ func (r *reconciler) newPass(ctx context.Context, renderer *renderer, state *ins
 		failures:   failures,
 		access:     access,
 		left:       left,
+		instances:  r.instances,
+		withheld:   withheld,
 		savedIn:    &r.savedIn,
+		readers:    &r.keyReaders,
 		rendering:  &state.rendered,
 		instance:   instance,
 		root:       root,
 		now:        r.Now,
+		tenants: &tenantKeys{
+			client:     r.client,
+			live:       r.live,
+			instances:  r.instances,
+			namespaces: namespaces,
+			withheld:   withheld,
+			events:     events,
+			rendering:  &state.rendered,
+			claims:     map[string]manifest.Set{},
+		},
 	}
 
 	return &pass{

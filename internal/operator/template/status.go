@@ -200,6 +200,7 @@ func (s *statusReport) setReady(pruned pruning, pending *templatesv1.PendingPrun
 	s.setPhase(templatesv1.PhaseReady, "Applied", message+s.describePending(pruned, pending))
 	s.MessageRoutine = pending == nil && s.chart.warning == ""
 	s.reportDifferingKeys()
+	s.reportStayingKeys()
 	s.setPending(pending)
 }
 

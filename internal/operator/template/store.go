@@ -24,8 +24,8 @@ type instanceStore struct {
 	checkpoint template.Checkpoint                 // to be stored
 	lastWrite  *lastwrite.Write
 
-	savedIn    *namespacesByRoot
-	dataLeftIn *namespacesByRoot
+	savedIn    *sharedSets
+	dataLeftIn *sharedSets
 }
 
 func (s *instanceStore) noteWritten(updated *templatesv1.TemplateInstance) {

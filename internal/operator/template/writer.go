@@ -66,6 +66,9 @@ func (w *writer) dryRun(ctx context.Context, desired *render, observed observati
 	if err := keys.checkCreates(desired.random, changes.Creates, w.failures.has); err != nil {
 		return changeset{}, err
 	}
+	if err := keys.checkTakeovers(desired.random, observed); err != nil {
+		return changeset{}, err
+	}
 	if w.failures.skipDependents(desired, changes.Creates) {
 		return w.dryRun(ctx, desired, observed, keys)
 	}
@@ -91,7 +94,7 @@ func (w *writer) optionsFor(ctx context.Context, desired *render, observed obser
 			}
 			return template.Replaceable(want, marked[0], desired.template.Spec.IgnoreFields)
 		},
-		skipSingleCreateDryRun: isNew && len(desired.partial)+len(keys.secrets) == 0 && !w.instance.Spec.Suspend,
+		skipSingleCreateDryRun: isNew && len(desired.partial)+len(keys.Live) == 0 && !w.instance.Spec.Suspend,
 	}
 }
 
