@@ -36,7 +36,7 @@ func (h *harness) applyStoresTemplate() {
 	const file = "testdata/stores-template.yaml"
 	h.kubectl("apply", "-f", file)
 	h.Cleanup(func() {
-		h.kubectl("delete", "templateinstances", "--all", "--timeout="+wait.Timeout.String())
+		h.kubectl("delete", "templateinstances", "-l", "!templates.zaentrum.io/owner", "--timeout="+wait.Timeout.String())
 		h.kubectl("delete", "-f", file, "--timeout="+wait.Timeout.String())
 	})
 }

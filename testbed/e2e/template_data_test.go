@@ -16,7 +16,7 @@ func (h *harness) grantTemplates(resources string) {
   metadata: {name: %s, labels: {templates.zaentrum.io/aggregate-to-controller: "true"}},
   rules: [{apiGroups: [""], resources: [%s], verbs: [get, list, watch, create, patch, delete]}]}`, h.Namespace, resources))
 	h.Cleanup(func() {
-		h.kubectl("delete", "templateinstances", "--all", "--timeout="+wait.Timeout.String())
+		h.kubectl("delete", "templateinstances", "-l", "!templates.zaentrum.io/owner", "--timeout="+wait.Timeout.String())
 		h.kubectl("delete", "clusterrole", h.Namespace)
 	})
 }
