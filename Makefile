@@ -4,33 +4,14 @@ SHELL := bash
 .DEFAULT_GOAL := help
 .DELETE_ON_ERROR:
 
-# Tools are built once per version and cached outside the checkout.
-CACHE         := $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/zae-tools
-GOLANGCI      := v2.16.0
-GOLANGCI_LINT := $(CACHE)/golangci-lint-$(GOLANGCI)/golangci-lint
-RELEASER      := v2.15.1
-GORELEASER    := $(CACHE)/goreleaser-$(RELEASER)/goreleaser
-GOMOD         := v1.10.0
-CYCLONEDX     := $(CACHE)/cyclonedx-gomod-$(GOMOD)/cyclonedx-gomod
-HELM          := $(shell awk '$$1 == "helm.sh/helm/v3" {print $$2}' go.mod)
-export ZAE_HELM ?= $(or $(shell command -v helm),$(CACHE)/helm-$(HELM)/helm)
-SERVERS       := $(CACHE)/servers
-RESTIC        := $(CACHE)/restic-0.18.1/bin/restic
-SLOW_PROGRAMS := $(if $(ZAE_TEST_ALL),$(SERVERS)/bin/vault)
-export PATH   := $(dir $(RESTIC)):$(PATH)$(if $(ZAE_TEST_ALL),:$(SERVERS)/bin)
-HELM4         ?= $(CACHE)/helm4/bin/helm
-CONDA         := $(shell command -v micromamba || command -v mamba || command -v conda)
-CONDA_CREATE  := "$(CONDA)" create -qy --override-channels -c conda-forge -p
+include hack/make/tools.mk
+
 VERSION       := $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
 LDFLAGS       := -s -w -X zaentrum.io/zae/internal/cli.Version=$(VERSION)
-# The commits that upgrades are tested from, and the supported Kubernetes versions. CI uses only LATEST.
-RELEASES      := $(shell awk '{print $$2}' testbed/internal/releases/releases.txt)
-LATEST        := $(lastword $(RELEASES))
+# The supported Kubernetes versions.
 OLDEST_K8S    := 1.29
 NEWEST_K8S    := 1.37
 MAIN_TESTS    := TestMainJob|TestCLI_Lifecycle|TestSelfInstall_Lifecycle
-export ZAE_RELEASES := $(CACHE)
-releases       = $(patsubst %,$(CACHE)/zae-%/bin/zae,$(1))
 # Builds, tests, linters and tools use the same compiler flags, so that each dependency is compiled once.
 # No binary keeps its debug information. GOGC trades memory for CPU, only in the compiler and the linker.
 BUILD_FLAGS        := -trimpath -gcflags=all=-dwarf=false '-toolexec=env GOGC=400'
@@ -151,68 +132,6 @@ clean: ## delete build output
 	rm -rf bin dist dist-docs web/node_modules
 	find web/dist -mindepth 1 ! -name .keep -delete
 
-.PHONY: need
-need:
-	@hack/need gcc libc6-dev git ca-certificates postgresql redis-server nginx bash-completion dbus-daemon dbus-bin gnome-keyring bubblewrap busybox shellcheck
-
-.PHONY: need-go
-need-go:
-	@hack/need-go
-
-.PHONY: need-linux
-need-linux:
-	@[ "$$(uname -s)" = Linux ] || { echo "the local control plane needs Linux: use a Linux VM, or try make test-unit, or bin/zae addon plan examples/tiny after make build" >&2; exit 1; }
-
-.PHONY: need-node
-need-node:
-	@hack/page need
-
-.PHONY: need-browser
-need-browser:
-	@hack/need chromium-headless-shell $(if $(ZAE_TEST_ALL),firefox-esr) $(if $(SCREENSHOTS),fonts-liberation)
-
-$(GOLANGCI_LINT):
-	@echo "building golangci-lint $(GOLANGCI), about 2 minutes, once"
-	@mkdir -p $(@D)
-	@GOBIN=$(@D) go install github.com/golangci/golangci-lint/v2/cmd/golangci-lint@$(GOLANGCI)
-
-$(GORELEASER): FROM := github.com/goreleaser/goreleaser/v2@$(RELEASER)
-$(CYCLONEDX): FROM := github.com/CycloneDX/cyclonedx-gomod/cmd/cyclonedx-gomod@$(GOMOD)
-# Helm is a tool of this module, so that it shares the compiled Kubernetes libraries.
-$(ZAE_HELM): FROM := helm.sh/helm/v3/cmd/helm
-$(GORELEASER) $(CYCLONEDX) $(ZAE_HELM):
-	@echo "building $(notdir $(@D)), once"
-	@mkdir -p $(@D)
-	@GOBIN=$(@D) go install $(FROM)
-
-##@ Release
-
-# goreleaser looks for the SBOM generator in PATH, and needs a git remote to identify the commit.
-RELEASE := PATH="$(dir $(CYCLONEDX)):$$PATH" GIT_CONFIG_COUNT=1 GIT_CONFIG_KEY_0=remote.origin.url GIT_CONFIG_VALUE_0=none \
-	$(GORELEASER) release --clean
-
-.PHONY: snapshot
-snapshot: page $(GORELEASER) $(CYCLONEDX) ## build the release artifacts of this commit in dist
-	$(RELEASE) --snapshot
-
-.PHONY: release
-release: page $(GORELEASER) $(CYCLONEDX) ## build the release artifacts of the current tag
-	$(RELEASE)
-
-.PHONY: publish
-publish: ## push the release's image and chart; RELEASE_IMAGE=HOST/PATH
-	go run ./hack/publish '$(or $(RELEASE_IMAGE),$(error set RELEASE_IMAGE))' dist-docs/deploy/chart.tgz dist/*.image.tar
-
-# The second build uses another directory, umask and time zone. FRESH=1 also gives it an empty build cache;
-# RELEASE_ONLY=linux_amd64 limits both builds to one platform.
-export RELEASE_ONLY ?=
-.PHONY: verify-release
-verify-release: snapshot ## check the release artifacts and that they are reproducible
-	@hack/need rpm
-	@other=$$(mktemp -d) && trap 'rm -rf "$$other"' EXIT && hack/copy-checkout "$$other/zae" \
-		&& (umask 077 && export TZ=Pacific/Auckland $(if $(FRESH),GOCACHE="$$other/cache") && $(MAKE) --no-print-directory -C "$$other/zae" snapshot) \
-		&& go run ./hack/verifyrelease -only '$(RELEASE_ONLY)' dist "$$other/zae/dist"
-
 ##@ Lint and test
 
 .PHONY: fmt
@@ -311,26 +230,6 @@ test-upgrade: $(call releases,$(RELEASES)) bin/zae ## upgrade from the released 
 	@hack/need bubblewrap
 	export ZAE_TEST_ALL=1 && $(E2E) -run TestUpgradeFromRelease
 
-# No test opens a release's page, but zae install refuses a binary without one.
-# The checkout's toolchain has already compiled the dependencies.
-$(CACHE)/zae-%/bin/zae:
-	@git cat-file -e '$*^{commit}' || { echo "the upgrade tests need commit $*: run git fetch --unshallow"; exit 1; }
-	@echo "building the released zae $*, once"
-	@mkdir -p $(CACHE)/zae-$* && git archive $* | tar -x -C $(CACHE)/zae-$*
-	@go=$$(go env GOROOT)/bin/go && cd $(CACHE)/zae-$* && cp web/index.html web/dist/ && GOTOOLCHAIN=local "$$go" build -buildvcs=false -o $@ ./cmd/zae
-
-$(RESTIC):
-	$(if $(CONDA),$(CONDA_CREATE) $(CACHE)/restic-0.18.1 restic=0.18.1,$(error install micromamba or set RESTIC to a restic binary))
-
-# The real servers for the extensions' slow tests.
-$(SERVERS)/bin/vault:
-	@$(if $(CONDA),$(CONDA_CREATE) $(SERVERS) argocd-cli=3.4.3 cosign=3.0.4 redis-server vault=2.0.1,\
-		echo "no conda: tests that need argocd, cosign or vault are skipped unless these and redis-server are in PATH")
-
-.PHONY: crosscheck
-crosscheck: ## type-check the source for every released platform
-	go run ./hack/crosscheck darwin/amd64 darwin/arm64 linux/amd64 linux/arm64 windows/amd64 windows/arm64
-
 .PHONY: e2e
 e2e: $(E2E_NEEDS) ## run end-to-end tests; RUN=Pattern, SCREENSHOTS=1
 	$(E2E) -run '$(or $(RUN),.)'
@@ -347,38 +246,5 @@ soak: testbed bin/zae ## run random changes and faults; MINUTES=30, SEED=n
 fuzz: ## run each fuzz target; FUZZTIME=1m, RUN=Pattern
 	hack/fuzz '$(or $(FUZZTIME),1m)' '$(or $(RUN),.)'
 
-##@ Measure
-
-.PHONY: bench
-bench: ## run the engine benchmarks
-	go test -run '^$$' -bench . -benchmem -count 6 ./internal/addon/engine/...
-
-$(CACHE)/helm4/bin/helm:
-	$(if $(CONDA),$(CONDA_CREATE) $(CACHE)/helm4 kubernetes-helm=4,$(error install micromamba or set HELM4 to a Helm 4 binary))
-
-.PHONY: bench-peers
-bench-peers: testbed bin/zae $(HELM4) ## compare with Helm and kubectl; ADDONS=1,20, PEERS=zae,helm
-	cd testbed && go run ./cmd/peers -zae "$(CURDIR)/bin/zae" -helm "$(HELM4)" $(if $(ADDONS),-addons $(ADDONS)) $(if $(PEERS),-tools $(PEERS))
-
-.PHONY: load
-load: testbed bin/zae ## measure the operator under load; ADDONS=500, RESYNC=5m
-	cd testbed && go run ./cmd/load -zae "$(CURDIR)/bin/zae" -addons $(or $(ADDONS),500) -resync $(or $(RESYNC),5m)
-
-.PHONY: load-api
-load-api: testbed bin/zae ## measure the API under load; ADDONS=1000, STREAMS=200
-	cd testbed && go run ./cmd/apiload -zae "$(CURDIR)/bin/zae" -addons $(or $(ADDONS),1000) -streams $(or $(STREAMS),200)
-
-.PHONY: bench-proxy
-bench-proxy: testbed bin/zae ## compare the proxy of an isolated addon with Traefik; IDLE=10s
-	cd testbed && go run ./cmd/proxyload -zae "$(CURDIR)/bin/zae" -idle $(or $(IDLE),10s)
-
-.PHONY: bench-proxy-pods
-bench-proxy-pods: need-linux bin/zae ## compare them in front of a pod on the real node, as root
-	@hack/need iproute2
-	cd testbed && go run ./cmd/proxyload -zae "$(CURDIR)/bin/zae" -pods
-
-.PHONY: bench-rollout
-bench-rollout: need-linux bin/zae $(HELM4) ## compare one change with Helm on the real node, as root; PARTS, ACTIONS, ROUNDS=5, REQUESTS=20000
-	@hack/need iproute2
-	cd testbed && go run ./cmd/rollout -zae "$(CURDIR)/bin/zae" -helm "$(HELM4)" $(if $(ROUNDS),-rounds $(ROUNDS)) $(if $(REQUESTS),-requests $(REQUESTS)) \
-		$(if $(PARTS),-parts $(PARTS)) $(if $(ACTIONS),-actions $(ACTIONS))
+include hack/make/release.mk
+include hack/make/measure.mk

@@ -3,7 +3,7 @@ name: kind
 
 on:
   pull_request:
-    paths: [docs/start/laptop.md, Makefile, catalog/miniflux/**, deploy/chart/**, hack/image/**, internal/cli/install/**]
+    paths: [docs/start/laptop.md, Makefile, hack/make/tools.mk, catalog/miniflux/**, deploy/chart/**, hack/image/**, internal/cli/install/**]
   schedule:
     - cron: "17 3 * * 3"
   workflow_dispatch:

@@ -62,13 +62,13 @@ jobs:
           cache: npm
           cache-dependency-path: web/package-lock.json
       - uses: mamba-org/setup-micromamba@v3
-      - uses: actions/cache@v5
+      - uses: actions/cache@v6
         with:
           path: |
             ~/.cache/golangci-lint
             ~/.cache/zae-testbed
             ~/.cache/zae-tools
-          key: tools-${{ strategy.job-index }}-${{ hashFiles('Makefile', 'testbed/conda.go', 'testbed/internal/releases/releases.txt', '**/go.sum') }}
+          key: tools-${{ strategy.job-index }}-${{ hashFiles('Makefile', 'hack/make/tools.mk', 'testbed/conda.go', 'testbed/internal/releases/releases.txt', '**/go.sum') }}
       - name: Install system packages
         run: |
           sudo apt-get update
