@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"zaentrum.io/zae/internal/base/imageref"
 	"zaentrum.io/zae/internal/base/lazy"
 )
 
@@ -14,11 +15,11 @@ func pinnedDigest(_ *scope, o *object) []hit {
 	var hits []hit
 	for _, c := range o.containers() {
 		image := c.at("image")
-		name, digest, pinned := strings.Cut(image.text(), "@")
-		if name == "" || (pinned && imageDigest().MatchString(digest)) {
+		name, tag, digest := imageref.Split(image.text())
+		pinned := strings.Contains(image.text(), "@")
+		if name+tag == "" || (pinned && imageDigest().MatchString(digest)) {
 			continue
 		}
-		_, tag, _ := strings.Cut(name[strings.LastIndexByte(name, '/')+1:], ":")
 		switch {
 		case pinned:
 			hits = append(hits, image.hit("the image digest is invalid"))

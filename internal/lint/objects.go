@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"zaentrum.io/zae/internal/addon/schedule"
+	"zaentrum.io/zae/internal/base/imageref"
 	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
@@ -146,14 +147,14 @@ func (l *linter) checkImages(set manifest.Set, index int) {
 				l.addField("image-not-pinned", o, leaf.path, "invalid image reference: expected lowercase [HOST/]PATH with :TAG or @sha256:DIGEST", index).Severity = rules.Error
 				continue
 			}
-			if strings.Contains(leaf.text, "@") {
+			_, tag, digest := imageref.Split(leaf.text)
+			if digest != "" {
 				continue
 			}
-			_, tag, tagged := strings.Cut(leaf.text[strings.LastIndexByte(leaf.text, '/')+1:], ":")
-			switch {
-			case !tagged || tag == "":
+			switch tag {
+			case "":
 				l.addField("image-not-pinned", o, leaf.path, "the image has no tag", index)
-			case tag == "latest":
+			case "latest":
 				l.addField("image-not-pinned", o, leaf.path, "the image uses the latest tag", index)
 			}
 		}

@@ -3,6 +3,7 @@ package addon
 import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/plan"
+	"zaentrum.io/zae/internal/kube/apply/health"
 )
 
 // omitFalseDowngrade removes the warning of a downgrade from the rollback of an image that could not be pulled. A version
@@ -13,7 +14,7 @@ func (o *outcome) omitFalseDowngrade(a *v1alpha1.ZaentrumAddon) {
 	}
 	var neverStarted []string
 	for _, c := range a.Status.Components {
-		if c.Code == "ImagePullBackOff" && c.Desired == 1 { // another replica may have started on another node
+		if c.Code == health.CodePullFailed && c.Desired == 1 { // another replica may have started on another node
 			neverStarted = append(neverStarted, c.Name)
 		}
 	}

@@ -124,9 +124,7 @@ func isReadyCondition(c corev1.PodCondition) bool {
 	return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
 }
 
-func isReady(p *corev1.Pod) bool { return slices.ContainsFunc(p.Status.Conditions, isReadyCondition) }
-
-func serves(p *corev1.Pod) bool { return isReady(p) && p.DeletionTimestamp == nil }
+func serves(p *corev1.Pod) bool { return object.IsPodReady(p) && p.DeletionTimestamp == nil }
 
 // reducePod returns what a backend needs of a pod. It merges all containers into one.
 func reducePod(p *corev1.Pod) *corev1.Pod {

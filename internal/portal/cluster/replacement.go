@@ -8,6 +8,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/kube/apply/object"
 )
 
 const (
@@ -63,18 +64,18 @@ func (b *backend) nextDeparture(pods []*corev1.Pod, now time.Time) departure {
 		switch {
 		case i < 0 || pods[i].DeletionTimestamp != nil:
 			last = departure{component: before.Labels[v1alpha1.LabelComponent], at: now}
-		case !isReady(pods[i]):
+		case !object.IsPodReady(pods[i]):
 			return departure{}
 		}
 	}
 	return last
 }
 
-func isLeaving(p *corev1.Pod) bool { return isReady(p) && p.DeletionTimestamp != nil }
+func isLeaving(p *corev1.Pod) bool { return object.IsPodReady(p) && p.DeletionTimestamp != nil }
 
 // hasCrashed is true long before the addon's status reports a crash loop.
 func hasCrashed(p *corev1.Pod) bool {
-	return p.DeletionTimestamp == nil && !isReady(p) && slices.ContainsFunc(p.Status.ContainerStatuses, hasRestarted)
+	return p.DeletionTimestamp == nil && !object.IsPodReady(p) && slices.ContainsFunc(p.Status.ContainerStatuses, hasRestarted)
 }
 
 func hasRestarted(c corev1.ContainerStatus) bool { return c.RestartCount > 0 }
