@@ -8,23 +8,26 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
-// next enters no phase for which unproved finds a proof missing. --allow-unsaved waives only the proofs in brackets. Copies,
-// restores and trials load dumps with operator/pgload.
+// A proof is the recorded result of a check that must pass before a task deletes or overwrites data. The transition function
+// next does not enter a phase while unproved reports a missing proof. The phases that destroy data have these conditions:
 //
-//   - Pruning deletes expired snapshots if the new backup's objects exist, and no damage is known.
-//   - Replacing and Applying overwrite the values and the spec [if the safety backup was read back]. Staged data is only
-//     renamed.
-//   - Replacing in place overwrites files and rows if the backup was read and fits [and the safety backup fits, and its dump
-//     has loaded].
-//   - Reverting in place overwrites the restored data. If the addon has run, the safety backup is read again first.
-//   - Cleaning deletes the previous files if the addon has been Ready for ten seconds after its Jobs, or was accepted. It
-//     drops the previous database if its safety dump has also loaded (mayDrop), or if the addon is temporary.
-//   - Cleaning after a failure deletes staged data and new PVCs if the switch never began, or was reverted.
-//   - Syncing deletes all but ten snapshots of the users once a new one is saved.
-//   - Deleting removes a backup or a retained database that an admin has named and no task needs.
+//   - Pruning deletes expired snapshots only if the new backup's objects exist and the repository has no known damage.
+//   - Replacing and Applying overwrite the values and the spec only if the safety backup has been read back.
+//     --allow-unsaved waives that. Staged data replaces the current data by a rename, which deletes nothing.
+//   - Replacing in place overwrites files and rows only if the backup has been read and fits on its volumes. The safety
+//     backup must also fit, and its dump must have loaded in a trial. --allow-unsaved waives only these last two conditions.
+//   - Reverting in place overwrites the restored data. If the addon has already run, the safety backup is read again first.
+//   - Cleaning deletes the previous files only if the addon has been Ready for ten seconds after its Jobs, or an admin has
+//     accepted the restore. It drops the previous database only if that database's safety dump has also loaded in a trial
+//     (see mayDrop), or if the addon is temporary.
+//   - Cleaning after a failure deletes staged data and new PVCs only if the switch to them never began, or was reverted.
+//   - Syncing deletes older snapshots of the user accounts only after it has saved a new one, and keeps ten.
+//   - Deleting removes a backup or a retained database only if an admin has named it and no task needs it.
+//
+// Copies, restores and trials all load dumps with package operator/pgload.
 
-// prove collects the proofs that deleting data needs: before an overwrite, and again before the replaced databases are dropped.
-// It only records them. The function unproved decides whether they suffice.
+// prove runs the checks of the phase Proving, and records their results. A restore can enter that phase twice: before it
+// overwrites data in place, and before it drops the replaced databases. unproved and mayDrop decide whether the results suffice.
 func (r restoreSteps) prove(ctx context.Context) error {
 	target, err := r.target(ctx)
 	if err != nil {
@@ -40,11 +43,12 @@ func (r restoreSteps) prove(ctx context.Context) error {
 	return r.proveBeforeOverwrite(ctx, target, safety)
 }
 
-// proveBeforeOverwrite measures the volumes that are overwritten, now that the addon is stopped, and tries their safety backup.
+// proveBeforeOverwrite checks that the backup fits on each volume that it will overwrite, now that the stopped addon no longer
+// writes to it. It also checks that the safety backup could restore everything that will be overwritten.
 func (r restoreSteps) proveBeforeOverwrite(ctx context.Context, target, safety *record) error {
 	progress := r.task.Status.Restore
 	for _, v := range safety.Volumes {
-		if v.Empty { // it has no files to lose
+		if v.Empty { // an empty volume has no files to recover
 			r.markRecoverable(v.part())
 		}
 	}
@@ -64,7 +68,8 @@ func (r restoreSteps) proveBeforeOverwrite(ctx context.Context, target, safety *
 	return awaitAll(append(measurements, recoveries...))
 }
 
-// proveBeforeDrop tries the safety dumps of the databases that the switch has set aside.
+// proveBeforeDrop loads the safety dump of each replaced database in a trial. The restore has only renamed those databases,
+// and may drop one only if its dump loads.
 func (r restoreSteps) proveBeforeDrop(ctx context.Context, safety *record) error {
 	if err := r.awaitPruning(ctx); err != nil {
 		return err
@@ -76,8 +81,8 @@ func (r restoreSteps) proveBeforeDrop(ctx context.Context, safety *record) error
 	return awaitAll(recoveries)
 }
 
-// proveRecoverable marks each part of the safety backup that fits on its volume, or whose dump loads. trialStep names the Jobs
-// that load.
+// proveRecoverable marks a volume as recoverable if its safety backup fits on it, and a database if its safety dump loads.
+// trialStep is the step name of the Jobs that load the dumps.
 func (r restoreSteps) proveRecoverable(ctx context.Context, trialStep string, safety *record) (outcomes []jobOutcome, _ error) {
 	saved := safety.only(r.savedWhole)
 	measurements, err := r.room.check(ctx, stepMeasure+"-safety", saved)
@@ -132,7 +137,8 @@ func (r restoreSteps) savedWhole(part string) bool {
 	return status.Backup != nil && slices.Contains(status.Backup.Data, part) && !slices.Contains(status.Restore.PartlySaved, part)
 }
 
-// safetyBackup returns the record of the replaced state. Version 0.5.0 did not store its contents, so the target's stand in.
+// safetyBackup returns the record of the state that the restore replaces. A task that version 0.5.0 started has no record of
+// what its safety backup contains, so the contents are then derived from the backup that is being restored.
 func (r restoreSteps) safetyBackup(ctx context.Context, target *record) (*record, error) {
 	rec, err := r.blobs.loadRecord(ctx, blobSafety)
 	if err != nil {
@@ -152,7 +158,8 @@ func (r restoreSteps) safetyBackup(ctx context.Context, target *record) (*record
 	return rec, nil
 }
 
-// awaitPruning waits for the tasks that got their turn while the addon was starting, and may move data in the repository.
+// awaitPruning waits for active backups and deletions. They can start while the restored addon is starting, and their prune
+// can move data in the repository that a trial needs to read.
 func (r restoreSteps) awaitPruning(ctx context.Context) error {
 	others, err := r.objects.otherTasks(ctx)
 	if err != nil {
@@ -166,7 +173,8 @@ func (r restoreSteps) awaitPruning(ctx context.Context) error {
 	return nil
 }
 
-// retainReplaced lists the replaced databases for the admin, when the task ends without having dropped them.
+// retainReplaced records the replaced databases as retained, so that an admin can find and delete them. It is for a task that
+// ends without having dropped them.
 func (r restoreSteps) retainReplaced(ctx context.Context) error {
 	return r.ledger.note(ctx, func(l *ledger) {
 		for _, part := range r.task.Status.Plan.Replaces {

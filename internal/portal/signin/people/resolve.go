@@ -15,11 +15,13 @@ import (
 var (
 	errBlocked = fault.New(fault.Forbidden, "your access has been blocked").
 			WithHint("ask an admin if you think that this is a mistake")
-	// ErrNoAccount refuses the credentials of a former provider's user, whose roles it can no longer withdraw.
+	// ErrNoAccount rejects a credential whose user has no account at the current identity provider. If the account came from
+	// a previous provider, zae would no longer learn that one of its roles was revoked.
 	ErrNoAccount = auth.Unauthenticated("the user has no account at the current identity provider", "sign in again: zae login")
 )
 
-// resolve returns the account of any credential, with its present rights. addon is for the audit log.
+// resolve returns the user that a credential of any kind belongs to, with the account's current roles. It fails if the user is
+// blocked, or if the credential has expired or was signed out. addon is used only in the audit entry of a refusal.
 func (s *Service) resolve(ctx context.Context, c auth.Credential, addon string) (*auth.Person, error) {
 	id := c.Account
 	issued, err := s.issuedCredential(ctx, c.Secret)
@@ -73,8 +75,8 @@ func (s *Service) refuse(ctx context.Context, user auth.Person, addon string, re
 	return reason
 }
 
-// ForAddon returns what an addon may learn about a credential's user, and names one who opens their first application. The
-// caller applies the access rule.
+// ForAddon returns the identity that an addon receives for a credential. A user who opens an application for the first time
+// is assigned a user name. ForAddon does not check the addon's access rule, so the caller must.
 func (s *Service) ForAddon(ctx context.Context, addon *v1alpha1.ZaentrumAddon, c auth.Credential) (*auth.Person, error) {
 	if err := s.awaitImport(ctx, addon); err != nil {
 		return nil, err
@@ -103,7 +105,7 @@ func (s *Service) ForAddon(ctx context.Context, addon *v1alpha1.ZaentrumAddon, c
 	switch {
 	case user.Username == "":
 		return nil, s.refuse(ctx, *user, addon.Name, namelessError(user.Record.Claims.Username))
-	case c.Token != nil && !c.Token.RolesKnown: // a client that is not given the roles cannot use them either
+	case c.Token != nil && !c.Token.RolesKnown: // a token without the role claim must not get the account's roles
 		user.Roles = nil
 		user.Groups = c.Token.Groups
 		user.RolesKnown = false
@@ -142,7 +144,8 @@ func (s *Service) ForAPI(ctx context.Context, c auth.Credential) (user *auth.Per
 	return user, nil
 }
 
-// tokenForAPI falls back on the provider's token alone, so that a database outage does not lock admins out.
+// tokenForAPI resolves a token of the identity provider. If the account cannot be read, it uses only the token's claims, so
+// that a database outage does not lock admins out.
 func (s *Service) tokenForAPI(ctx context.Context, c auth.Credential) (*auth.Person, error) {
 	if c.Untrusted && s.isApplicationClient(c.Token.Client) {
 		return nil, fault.New(fault.Forbidden, "the client %s belongs to an application, so its tokens work only there", httpx.Sanitize(c.Token.Client))
@@ -173,7 +176,8 @@ func (s *Service) unlessKnownBlocked(token *auth.Token) (*auth.Person, error) {
 	return token.WithoutAccount(), nil
 }
 
-// observe records a token that the API has received. It returns the user's account, or nil if none is available.
+// observe updates the user's account from a token that the API has received, unless the token's client is untrusted. It returns
+// the account, or nil if that does not exist or cannot be read.
 func (s *Service) observe(ctx context.Context, c auth.Credential) *record {
 	limited, cancel := context.WithTimeout(ctx, s.Timing.Timeouts.Account)
 	defer cancel()
@@ -188,7 +192,7 @@ func (s *Service) observe(ctx context.Context, c auth.Credential) *record {
 	case found != nil:
 		err = s.RecordToken(limited, c.Token)
 	case s.ServesAddons:
-		found, err = s.firstRecord(ctx, c.Token) // without the limit, because a new identity may be blocked
+		found, err = s.firstRecord(ctx, c.Token) // no timeout, because skipping this could admit a blocked user
 	}
 	if err != nil {
 		s.Log.WarnContext(ctx, "cannot update the user's record", "user", c.Token.ID, "error", err)
@@ -203,15 +207,15 @@ func (s *Service) firstRecord(ctx context.Context, token *auth.Token) (*record, 
 	return s.record(ctx, token.ID)
 }
 
-// IsRefusal distinguishes a credential that is refused from one that cannot be checked.
+// IsRefusal reports whether err means that a credential was rejected, and not that it could not be checked.
 func IsRefusal(err error) bool {
 	code := fault.CodeOf(err)
 	return code == fault.Forbidden || code == fault.Unauthenticated
 }
 
-// rolesInAPI returns the roles of a token that its account has not lost since.
+// rolesInAPI returns a token's roles, without those that its account has lost since the token was issued.
 func rolesInAPI(c auth.Credential, user *auth.Person) []string {
-	if c.Machine || user.HasPassword { // the bundled provider's tokens already have the present roles
+	if c.Machine || user.HasPassword { // the bundled provider's tokens already have the current roles
 		return c.Token.Roles
 	}
 	roles := withoutLost(c.Token.Roles, c.Token.IssuedAt, user.Record.RoleRevokedAt)
