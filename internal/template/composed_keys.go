@@ -39,6 +39,7 @@ func (p *KeyPlan) updateComposed(r Random, instance string) {
 		return
 	}
 
+	p.dropEmptied(r.Resolve(instance, p.Secrets))
 	keys := r.Resolve(instance, p.Secrets)
 	shortestFirst := slices.SortedStableFunc(slices.Values(keys.all), func(a, b *liveKey) int { return len(a.rendered) - len(b.rendered) })
 	for _, key := range shortestFirst { // one can be the source of another
@@ -55,6 +56,28 @@ func (p *KeyPlan) updateComposed(r Random, instance string) {
 		if composed != key.live {
 			key.desired = composed
 			p.edit(key.secret, key.name, composed)
+		}
+	}
+}
+
+// dropEmptied lets the user replace a key by emptying only its own field. The composed keys in its Secret would otherwise
+// restore it. A copy in another Secret still does.
+func (p *KeyPlan) dropEmptied(keys *Keys) {
+	for _, key := range keys.all {
+		emptied := key.live == "" && !LacksKey(p.Secrets[key.secret.Unversioned()], key.name)
+		if !emptied {
+			continue
+		}
+
+		copies := slices.DeleteFunc(slices.Clone(keys.holders[key.rendered]), func(other *liveKey) bool { return other.live == "" })
+		isKeptElsewhere := slices.ContainsFunc(copies, func(other *liveKey) bool {
+			return other.secret != key.secret || !slices.Contains(other.sources, key.rendered)
+		})
+		if isKeptElsewhere {
+			continue
+		}
+		for _, composed := range copies {
+			p.edit(composed.secret, composed.name, "")
 		}
 	}
 }

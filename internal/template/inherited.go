@@ -11,13 +11,12 @@ func FromAnotherInstance(key string, annotations map[string]string) bool {
 // FormerOwner returns the value of AnnotationInherited for a live Secret that the instance with this key manages or
 // takes over. It is "" if the Secret has had no other owner.
 func FormerOwner(key string, annotations map[string]string) string {
-	if first := annotations[templatesv1.AnnotationInherited]; first != "" {
-		return first
-	}
-	if owner := annotations[templatesv1.AnnotationOwner]; owner != key {
+	first := annotations[templatesv1.AnnotationInherited]
+	owner := annotations[templatesv1.AnnotationOwner]
+	if owner != key && (first == "" || first == key) { // a Secret that comes back is still known to its last owner
 		return owner
 	}
-	return ""
+	return first
 }
 
 // AnnotationRenamed is "true" on an inherited Secret whose former owners had the same Tenancy as its instance.

@@ -37,6 +37,7 @@ func compare(live, restored, adoptable map[manifest.ID]manifest.Object, before, 
 					ignored.Copy(desired, current)
 					fields = apply.ChangedFields(current, desired)
 				}
+				fields = append(fields, replacedKeys(after.Random[o.QualifiedID()], existing, restored[id])...)
 				add(templatesv1.ActionUpdate, o, append(fields, "metadata.annotations."+templatesv1.AnnotationOwner))
 			} else {
 				add(templatesv1.ActionCreate, o, nil)
@@ -76,6 +77,16 @@ func compare(live, restored, adoptable map[manifest.ID]manifest.Object, before, 
 	}
 
 	return plan, sortedObjects(stale), nil
+}
+
+// replacedKeys returns the paths of the kept keys whose live value an apply does not preserve.
+func replacedKeys(random template.RandomObject, live, preserved manifest.Object) (paths []string) {
+	for _, key := range random.Kept {
+		if object.Map(live.Tree["data"])[key] != object.Map(preserved.Tree["data"])[key] {
+			paths = append(paths, "data."+key)
+		}
+	}
+	return paths
 }
 
 func change(action templatesv1.Action, o manifest.Object, fields []string) templatesv1.Change {

@@ -172,11 +172,11 @@ func (c *cluster) servedResources(kinds []string) string {
 // printOrphanedData names every object, because the suggested command deletes them all.
 func printOrphanedData(a *cmdutil.App, found []OrphanedData) {
 	for _, data := range found {
-		a.Out.Printf("\n%s\n", ui.Style(ui.Strong, "Orphaned data of the deleted instance "+data.Instance))
+		a.Out.Printf("\n%s\n", ui.Style(ui.Strong, "Orphaned data of the deleted instance "+data.Instance+", or of a deleted child"))
 		for _, name := range data.Objects {
 			a.Out.Printf("  %s\n", name)
 		}
-		printHints(a.Err, "to use it again, restore the instance; to delete it permanently, run: "+data.DeleteCommands[0])
+		printHints(a.Err, "to use it again, restore that instance; to delete it permanently, run: "+data.DeleteCommands[0])
 		for _, command := range data.DeleteCommands[1:] {
 			printHints(a.Err, "then delete its saved keys, unless other data still needs them: "+command)
 		}

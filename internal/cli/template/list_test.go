@@ -26,5 +26,5 @@ func TestList_NamesOrphanedDataWithoutTheCRDs(t *testing.T) {
 	labels := map[string]string{templatesv1.LabelKept: template.KeptLabel("default/labs")}
 	check(t, c.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "lab-optics", Labels: labels}}))
 	check(t, c.Create(t.Context(), template.KeptRecord{Instance: "labs", Data: []string{"Namespace"}}.Encode("default")))
-	run(t, "", list).expect(t, 0, "deleted instance default/labs Namespace/lab-optics", "kubectl delete namespaces,controllerrevisions.apps")
+	run(t, "", list).expect(t, 0, "deleted instance default/labs, or of a deleted child Namespace/lab-optics", "kubectl delete namespaces,controllerrevisions.apps")
 }

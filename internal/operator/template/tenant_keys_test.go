@@ -193,6 +193,14 @@ func TestTenantKeys_PassWithAVolumeOrToTheSameTenant(t *testing.T) {
 	f.awaitGone(instanceKind, "desk-cat")
 	f.equal(f.await("team-cat", "Ready").Random[0].InheritedFrom, "")
 	f.equal(f.await("team-bob", "Ready").Random[0].InheritedFrom, f.ns+"/desk-ann")
+
+	t.Log("a key that comes back names the tenant that had it meanwhile")
+	f.addClaimIn("two")
+	for _, team := range []string{"dan", "cat"} {
+		f.setTeam("two", team)
+		f.equal(f.awaitDesk("two/login", "team-"+team), two)
+	}
+	f.equal(f.await("team-cat", "Ready").Random[0].InheritedFrom != "", true)
 	f.awaitWithheld(0)
 }
 
@@ -221,7 +229,7 @@ func TestTenantKeys_DiffPredictsAChangeOfTenant(t *testing.T) {
 
 	kubeconfig := f.adminKubeconfig()
 	move := deskInstance("ann", "ann", "") + deskInstance("bob", "bob", "$NS-one, $NS-two")
-	f.checkOutput(f.diff(kubeconfig, "table", move), "only to that tenant Secret/$NS-one/login: own Secret/$NS-one/login: shared")
+	f.checkOutput(f.diff(kubeconfig, "table", move), "data.own", "only to that tenant Secret/$NS-one/login: own Secret/$NS-one/login: shared")
 	f.equal(strings.Count(f.diff(kubeconfig, "json", move), `"withhold"`), 2)
 
 	f.apply(deskInstance("bob", "bob", "$NS-one, $NS-two") + deskInstance("ann", "ann", ""))
@@ -379,4 +387,13 @@ func TestComposedKey_FollowsItsHost(t *testing.T) {
 	f.equal(f.field(secretKind, "db", "data", "password"), encoded)
 	f.await("x", "Ready")
 	f.equal(f.savedKeys(), "[]")
+
+	t.Log("emptying only the password replaces it in both fields")
+	f.must(f.patch(secretKind, "db", `data: {password: ""}`))
+	wait.For(f, func() error {
+		var secret corev1.Secret
+		f.must(f.admin.Get(t.Context(), client.ObjectKey{Namespace: f.ns, Name: "db"}, &secret))
+		f.equal(string(secret.Data["password"]) == string(password), false)
+		return wait.Equal("the URL", string(secret.Data["url"]), "app:"+string(secret.Data["password"])+"@new-db")
+	})
 }
