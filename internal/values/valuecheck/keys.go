@@ -28,8 +28,8 @@ func (s Suspect) Path() values.IndexedPath { return values.PathOf(s.Parent).Chil
 // meantPath returns the path that the author probably meant.
 func (s Suspect) meantPath() []string { return slices.Concat(s.Parent, s.Meant) }
 
-// MinTypoLength is the length of the shortest key to correct. In a shorter one, a typo makes a different word, such as
-// host for port.
+// MinTypoLength is the length of the shortest key in which any typo is corrected. In a shorter one, a replaced letter
+// makes a different word, such as host for port.
 const MinTypoLength = 5
 
 // Suspects returns the suspect keys in a tree, sorted. defaults are the chart's default values or their outline.
@@ -95,10 +95,19 @@ func (f *suspectFinder) meant(parent []string, key string, known []string) []str
 		return nil
 	}
 	isUndeclared := f.schema.PathKind(append(slices.Clip(parent), key)) == inputs.PathUndeclared
-	if len(key) < MinTypoLength && !isUndeclared {
+	if len(key) < MinTypoLength && !isUndeclared && !isSlip(key, near) {
 		return nil
 	}
 	return []string{near}
+}
+
+// isSlip reports whether key differs from near only in case, and by a swapped, added or missing letter. Unlike a replaced
+// letter, that rarely makes another word.
+func isSlip(key, near string) bool {
+	key = strings.ToLower(key)
+	near = strings.ToLower(near)
+	sameLetters := slices.Equal(slices.Sorted(slices.Values([]byte(key))), slices.Sorted(slices.Values([]byte(near))))
+	return display.Distance(key, near) <= 1 && (sameLetters || len(key) != len(near))
 }
 
 // hasNested reports whether the chart has a path, or an empty placeholder that contains it.
