@@ -10,6 +10,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/base/imageref"
+	"zaentrum.io/zae/internal/values"
 )
 
 // ImageInputs returns the paths of the inputs with which a chart may let an admin choose the application's image.
@@ -104,15 +105,28 @@ func OmitFalseDowngrade(p *v1alpha1.Plan, neverStarted []string) {
 }
 
 func downgradeWarning(p *v1alpha1.Plan, neverStarted []string) string {
-	repository, tag, _ := imageref.Parse(p.AppImage)
+	image := cmp.Or(p.AppImage, defaultAppImage(p))
+	repository, tag, _ := imageref.Parse(image)
 	for _, change := range p.Changes.Images {
 		previous, deployed, _ := imageref.Parse(change.From)
-		sameProgram := change.To == p.AppImage && path.Base(previous) == path.Base(repository) // perhaps from a mirror
+		sameProgram := change.To == image && path.Base(previous) == path.Base(repository) // perhaps from a mirror
 		if sameProgram && imageref.Older(tag, deployed) && mayHaveRun(p, change, neverStarted) {
 			return fmt.Sprintf("the application is downgraded from %s to %s, and may not read the data that %[1]s wrote", deployed, tag)
 		}
 	}
 	return ""
+}
+
+// defaultAppImage returns the application's image if the chart's values have a tag that the user has not set, or "". As in
+// a chart from helm create, that tag is then the chart's appVersion.
+func defaultAppImage(p *v1alpha1.Plan) string {
+	outline, _ := values.DecodeJSON([]byte(p.ValuesOutline)) // it may be empty
+	defaults, _ := outline.(map[string]any)
+	_, tagInput := ImageInputs(p.Chart.Annotations)
+	if _, hasTag := values.Get(defaults, strings.Split(tagInput, ".")); !hasTag {
+		return ""
+	}
+	return ImageWithTag(p, p.Chart.AppVersion)
 }
 
 // mayHaveRun is false if the image that a change replaces is the one that its Deployment could not pull.

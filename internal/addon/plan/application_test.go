@@ -34,6 +34,21 @@ func TestImageWarnings(t *testing.T) {
 	}
 }
 
+func TestImageWarnings_TagReturnsToAppVersion(t *testing.T) {
+	for outline, warns := range map[string]bool{`{"image":{"tag":""}}`: true, `{"replicas":0}`: false} {
+		p := &v1alpha1.Plan{
+			Chart:         v1alpha1.PlanChart{AppVersion: "1.16.0"},
+			ValuesOutline: outline,
+			Workloads:     []v1alpha1.Workload{{Images: []string{"nginx:1.16.0"}}},
+			Changes:       v1alpha1.Changes{Images: []v1alpha1.ImageChange{{From: "nginx:1.27", To: "nginx:1.16.0"}}},
+		}
+		plan.AddImageWarnings(p)
+		if got := strings.Join(p.Warnings, "\n"); strings.Contains(got, "downgraded from 1.27 to 1.16.0") != warns {
+			t.Errorf("%s: got the warnings %q", outline, got)
+		}
+	}
+}
+
 func TestOmitFalseDowngrade(t *testing.T) {
 	web := v1alpha1.ImageChange{Kind: "Deployment", Name: "web", From: "app:2.0.0", To: "app:1.0.0"}
 	for name, tc := range map[string]struct {
