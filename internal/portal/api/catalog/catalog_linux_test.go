@@ -126,6 +126,7 @@ func TestCatalog_SourcesAreIndependent(t *testing.T) {
 	}
 	for query, want := range map[string]string{
 		"name=wiki": "main/wiki, oci/wiki", "name=typo": "source page", "name=oci/notes": "zae addon search", "name=notes&version=3.0.0": "available: 1.1.0, 1.0.0",
+		"name=bitnami/wiki": "--repo URL",
 	} {
 		if _, err := c.Chart(call(t, query), httpx.Empty{}); err == nil || !strings.Contains(err.Error()+fault.From(err).Hint, want) {
 			t.Errorf("%s: got %+v, want an error with %q", query, fault.From(err), want)

@@ -47,6 +47,9 @@ func (c *Service) find(ctx context.Context, id string) (*source, string, error) 
 	if sourceName, rest, qualified := strings.Cut(id, "/"); qualified {
 		sources, name = slices.DeleteFunc(slices.Clone(sources), func(s *source) bool { return s.name != sourceName }), rest
 	}
+	if len(sources) == 0 {
+		return nil, "", notFound.WithHint("for a chart in a Helm repository, pass only its name, and --repo URL; to list the catalog: zae addon search")
+	}
 
 	var found *source
 	var ids, unread []string
