@@ -92,8 +92,29 @@ func helmFlagHint(cmd *cobra.Command, flag string) string {
 		if cmd.Name() == "status" || cmd.Name() == "values" {
 			return "to list every input with its current value: zae addon inputs NAME"
 		}
-	case "--force":
-		if cmd.Name() == "upgrade" {
+		if has("kept") {
+			return "omit " + flag + " to list the addons in every state; for what removed addons left: zae addon list --kept"
+		}
+	case "-q", "--short":
+		if has("kept") {
+			return "to print only the names, pass -o name"
+		}
+	case "--revision":
+		if cmd.Name() == "status" || cmd.Name() == "values" {
+			return "for the values of each revision: zae addon history NAME -o json"
+		}
+	case "--ignore-not-found":
+		if has("keep-data") {
+			return "omit " + flag + "; the exit status is 3 if the addon does not exist"
+		}
+	case "--uninstalled":
+		if has("kept") {
+			return "to list what removed addons left: zae addon list --kept"
+		}
+	case "--no-hooks":
+		return "omit " + flag + "; zae applies hooks as ordinary objects, so only the chart's values can turn one off"
+	case "--force", "--recreate-pods":
+		if cmd.Name() == "upgrade" || cmd.Name() == "rollback" {
 			return "to restart an addon's pods: zae addon restart NAME"
 		}
 	case "--reuse-values", "--reset-then-reuse-values":

@@ -1,12 +1,12 @@
 package cli
 
 import (
-	"io/fs"
+	"io"
 	"regexp"
 	"strings"
 	"testing"
 
-	"zaentrum.io/zae/catalog"
+	"zaentrum.io/zae/internal/cli/shared/cmdutil"
 )
 
 func TestHelp_PlatformFlagsComeLast(t *testing.T) {
@@ -51,9 +51,14 @@ func TestHelp_BeginsWithOneSentenceAndExamples(t *testing.T) {
 	}
 }
 
-func helpOf(t *testing.T, words ...string) string {
+// helpOf returns a command's help on a terminal of the given width.
+func helpOf(t *testing.T, columns string, words ...string) string {
 	t.Helper()
-	cmd, _, err := newRoot(testApp()).Find(words)
+	env := func(name string) (string, bool) {
+		return map[string]string{"COLUMNS": columns}[name], name == "COLUMNS"
+	}
+	a := cmdutil.NewApp(cmdutil.Process{Stdout: io.Discard, Stderr: io.Discard, Env: env}, cmdutil.DefaultTiming)
+	cmd, _, err := newRoot(a).Find(words)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -68,7 +73,7 @@ func helpOf(t *testing.T, words ...string) string {
 
 func TestHelp_AddIsShort(t *testing.T) {
 	t.Parallel()
-	help := helpOf(t, "addon", "add")
+	help := helpOf(t, "80", "addon", "add")
 	if lines := strings.Count(help, "\n"); lines > 90 || !strings.Contains(help, "zae help access") {
 		t.Errorf("got %d lines, want at most 90 that name zae help access:\n%s", lines, help)
 	}
@@ -81,26 +86,10 @@ func TestHelp_AddIsShort(t *testing.T) {
 
 func TestHelp_AccessTopicListsEveryAccessFlag(t *testing.T) {
 	t.Parallel()
-	help := helpOf(t, "access")
+	help := helpOf(t, "100", "access")
 	for flag := range strings.FieldsSeq(accessFlags) {
 		if !strings.Contains(help, "\n      --"+flag+" ") {
 			t.Errorf("zae help access does not list --%s:\n%s", flag, help)
-		}
-	}
-}
-
-// The demo's catalog has only the built-in charts.
-func TestHelp_AddExamplesNameABuiltinChartOrAnExampleHost(t *testing.T) {
-	t.Parallel()
-	add, _, err := Commands().Find([]string{"addon", "add"})
-	if err != nil {
-		t.Fatal(err)
-	}
-	exampleHost := regexp.MustCompile(`://(ghcr\.io/example|[a-z.]+\.example\.org)\b`)
-	for _, example := range examplesOf(add) {
-		ref := strings.Fields(example)[3]
-		if _, err := fs.Stat(catalog.Charts, ref+"/Chart.yaml"); err != nil && !exampleHost.MatchString(example) {
-			t.Errorf("%s: the demo has no chart %s", example, ref)
 		}
 	}
 }

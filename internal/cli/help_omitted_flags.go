@@ -15,7 +15,7 @@ import (
 // rareAccessFlags are listed only by zae help access.
 const rareAccessFlags = "clear-roles public-path sign-in-path pass-through oidc-callback passwords peer group user-header own-client"
 
-const accessTopicLine = "      For public paths, OpenID Connect, passwords, groups and peers, see zae help access."
+const accessTopicLine = "      For public paths, OpenID Connect, groups and more, see zae help access."
 
 // addressFlags are those of zae addon add that apply only to an address.
 const addressFlags = "space replace-address json"
@@ -41,5 +41,7 @@ func accessText() string {
 
 ` + flagUsages(&flags) + `
 All except --mode need an isolated addon, which needs a domain for applications. A new addon starts
-from the access that its chart suggests, and an installed one keeps what no flag changes.`
+from the access that its chart suggests, and an installed one keeps what no flag changes.
+
+In --role and --group, a,b is two names. Pass a name with a comma as '"Sales, EMEA"'.`
 }

@@ -33,7 +33,7 @@ func (f *chartFlags) findInCatalog(ctx context.Context, a *cmdutil.App) error {
 	}
 	got, err := c.CatalogChart(ctx, f.ref, f.version)
 	if err != nil {
-		return catalogError(f.ref, err)
+		return f.catalogError(err)
 	}
 	found := &got.Doc
 	if found.Unavailable != "" {
@@ -54,17 +54,19 @@ func (f *chartFlags) findInCatalog(ctx context.Context, a *cmdutil.App) error {
 }
 
 // catalogError turns a failed lookup into a usage error if the name is at fault.
-func catalogError(name string, err error) error {
+func (f *chartFlags) catalogError(err error) error {
 	code := fault.CodeOf(err)
 	if code != fault.NotFound && code != fault.Unavailable && code != fault.Invalid {
 		return err
 	}
-	f := fault.From(cmdutil.UsageError(err))
+	usage := fault.From(cmdutil.UsageError(err))
 	switch {
-	case cmdutil.IsChartDirectory(name):
-		return f.WithHint("to install the directory: %s", ui.CommandLine("zae addon add", "./"+name))
-	case code == fault.Unavailable || f.Hint == "":
-		return f.WithHint("pass ./DIRECTORY, oci://registry/path/chart or the https:// URL of an archive")
+	case cmdutil.IsChartDirectory(f.ref):
+		return usage.WithHint("to install the directory: %s", ui.CommandLine("zae addon add", "./"+f.ref))
+	case f.unlistedHint != "" && f.version == "":
+		return usage.WithHint("%s", f.unlistedHint)
+	case code == fault.Unavailable || usage.Hint == "":
+		return usage.WithHint("pass ./DIRECTORY, oci://registry/path/chart or the https:// URL of an archive")
 	}
-	return f
+	return usage
 }

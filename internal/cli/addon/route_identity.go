@@ -15,14 +15,11 @@ type identityFlags struct {
 	passwords, passThrough                  *pflag.Flag
 }
 
-// commaHelp explains the flags that take names from an identity provider, which can contain commas.
-const commaHelp = `; a,b is two names, so pass a name with a comma as '"Sales, EMEA"'`
-
 func (f *identityFlags) register(flags *pflag.FlagSet) {
 	const list = "; repeatable, replaces the list, and '' clears it"
 	flags.StringSliceVar(&f.signInPaths, "sign-in-path", nil, "require a sign-in for the prefix `PATH` of a public addon"+list)
 	flags.StringSliceVar(&f.groups, "group", nil,
-		"send the addon only this `GROUP` or PREFIX* of a user's groups; it does not limit access"+list+commaHelp)
+		"send the addon only this `GROUP` or PREFIX* of a user's groups; it does not limit access"+list)
 	flags.StringSliceVar(&f.clients, "own-client", nil, "pass on the tokens of the application's own `CLIENT` at the provider"+list)
 	flags.Bool("passwords", false, "let users create passwords for clients such as Git; =false turns them off")
 	flags.StringSliceVar(&f.callbacks, "oidc-callback", nil, "offer OpenID Connect with the redirect `PATH` or native URI"+list)

@@ -60,7 +60,7 @@ Secrets and values that may derive from them are masked. A refused plan exits wi
 For the plan instead of the fields, use zae addon upgrade --dry-run.`,
 		Example: `  zae addon diff example --version 1.3.0 --set worker.replicas=3
   zae addon diff --file addons/example.yaml -o markdown > comment.md
-  zae addon diff example --revision 3
+  zae addon diff example --revision 1
   zae addon diff example --exit-code`,
 		Args: cmdutil.OptionalArg("NAME"),
 		RunE: cmdutil.RunE(func(ctx context.Context, args []string) error { return run(ctx, a, cmp.Or(args...), &o) }),

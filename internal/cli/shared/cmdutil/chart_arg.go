@@ -31,8 +31,16 @@ func NameAndChartArgs(cmd *cobra.Command, args []string) error {
 const secretHint = "to pass a secret, use --set-secret PATH=env:NAME or PATH=@FILE; to be prompted, put that flag after the chart"
 
 // NotAChart returns the error for a second argument that is none of the accepted forms. It does not repeat the argument.
-func NotAChart(forms string) error {
-	return fault.New(fault.Usage, "the second argument is not %s; it is not shown, because it may be a secret", forms).WithHint(secretHint)
+// repoHint explains what replaces Helm's REPOSITORY/NAME.
+func (a *App) NotAChart(arg, forms, repoHint string) error {
+	f := fault.New(fault.Usage, "the second argument is not %s; it is not shown, because it may be a secret", forms)
+	switch {
+	case a.FollowsSecretFlag(arg):
+		return f.WithHint(secretHint)
+	case IsCatalogName(arg) && !strings.HasSuffix(arg, ".tgz"):
+		return f.WithHint("%s", repoHint)
+	}
+	return f
 }
 
 // IsChartLocation reports whether a second argument is an existing path or a chart's URL, and so is safe to print.

@@ -36,7 +36,7 @@ type Flags struct {
 
 // RegisterPlain adds --values and the --set flags, for charts that have no secret inputs.
 func (g *Flags) RegisterPlain(flags *pflag.FlagSet) {
-	flags.StringArrayVarP(&g.values, "values", "f", nil, "read a YAML or JSON `FILE`, or - for stdin (repeatable; last wins)")
+	flags.StringArrayVarP(&g.values, "values", "f", nil, "read a YAML or JSON `FILE`, or - for stdin (repeatable; last wins, then --set)")
 	registerSettings(flags, &g.set)
 }
 
@@ -44,22 +44,22 @@ func (g *Flags) RegisterPlain(flags *pflag.FlagSet) {
 func (g *Flags) RegisterInputs(flags *pflag.FlagSet) {
 	g.RegisterPlain(flags)
 	g.takesSecrets = true
-	flags.StringArrayVar(&g.secrets, "set-secret", nil, "set the secret at `PATH`: prompt with hidden input, or use PATH"+SecretSources)
-	flags.StringArrayVar(&g.fileSecrets, "set-secret-file", nil, "read a secret without its final newline: `PATH=FILE`")
-	flags.StringArrayVar(&g.secretFiles, "secret-values", nil, "read secrets from a YAML or JSON `FILE`, or - for stdin")
+	flags.StringArrayVar(&g.secrets, "set-secret", nil, "prompt for the secret at `PATH`, or use PATH"+SecretSources)
+	flags.StringArrayVar(&g.fileSecrets, "set-secret-file", nil, "read `PATH=FILE` without its final newline")
+	flags.StringArrayVar(&g.secretFiles, "secret-values", nil, "read secrets from a YAML `FILE`; - is stdin")
 }
 
 // RegisterUnset adds --unset. from names the values that it applies to.
 func (g *Flags) RegisterUnset(flags *pflag.FlagSet, from string) {
-	flags.StringArrayVar(&g.unset, "unset", nil, "remove `PATH` from "+from+" (applied before --set)")
+	flags.StringArrayVar(&g.unset, "unset", nil, "remove `PATH` from "+from+", before --set")
 }
 
 // Register adds the flags for commands that contact the server. If change is true, it includes those that remove
 // values.
 func (g *Flags) Register(flags *pflag.FlagSet, change bool) {
 	g.RegisterInputs(flags)
-	flags.StringArrayVar(&g.refs, "secret-ref", nil, "read a secret from a kept values Secret: `PATH=SECRET[/KEY]`")
-	flags.StringArrayVar(&g.bind, "bind", nil, "read a secret from a service: `PATH=SERVICE[:KEY]`, such as database.url=postgres/main")
+	flags.StringArrayVar(&g.refs, "secret-ref", nil, "read `PATH=SECRET[/KEY]` from a kept Secret")
+	flags.StringArrayVar(&g.bind, "bind", nil, "read `PATH=SERVICE[:KEY]` from a service, such as database.url=postgres/main")
 	if change {
 		flags.StringArrayVar(&g.unbind, "unbind", nil, "remove the service binding at `PATH`")
 		g.RegisterUnset(flags, "the addon's values")

@@ -25,11 +25,11 @@ const (
 )
 
 var setFlags = map[string]struct{ form, example, usage string }{
-	flagSet:        {"PATH=VALUE", "worker.replicas=2", "in Helm's syntax or as JSON (overrides --values)"},
-	flagSetString:  {"PATH=VALUE", "image.tag=2", "like --set, but always as a string"},
-	flagSetLiteral: {"PATH=VALUE", "'hosts=a,b'", "as a string; commas, braces and \\ are not special"},
+	flagSet:        {"PATH=VALUE", "worker.replicas=2", "in Helm's syntax or as JSON"},
+	flagSetString:  {"PATH=VALUE", "image.tag=2", "like --set, but as a string"},
+	flagSetLiteral: {"PATH=VALUE", "'hosts=a,b'", "as a string, exactly as typed"},
 	flagSetJSON:    {"PATH=JSON", `'worker.labels={"a":"b"}'`, "without type conversion"},
-	flagSetFile:    {"PATH=FILE", "motd=motd.txt", "to use the content of a file, or - for stdin"},
+	flagSetFile:    {"PATH=FILE", "motd=motd.txt", "to its content; - is stdin"},
 }
 
 // setting is a flag with its raw argument.
