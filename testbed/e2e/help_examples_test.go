@@ -19,8 +19,7 @@ type exampleNeeds struct {
 
 var withoutBackups = exampleNeeds{exit: 3, output: "the installation has no backup repository"}
 
-const addNotes = `rm -r notes # the example of zae addon init has created it
-cp -r examples/notes notes
+const addNotes = `cp -r examples/notes notes
 zae addon add ./notes --set-secret smtpPassword=env:DATABASE_URL --yes`
 
 const ensureExample = `zae addon status example ||
@@ -31,7 +30,7 @@ var addonExampleNeeds = map[string]exampleNeeds{
 	"outdated --images": {before: `[ "$(zae addon list -o name)" = example ]`}, // another addon's image may be in a real registry
 	"remove":            {before: ensureExample},
 	"suspend":           {after: "zae addon resume example"},
-	"upgrade notes":     {before: addNotes},
+	"upgrade notes":     {before: addNotes, after: "rm -r notes"},
 
 	// The demo has no backup repository, no containers, and no Service to register by address.
 	"backup":                       withoutBackups,
