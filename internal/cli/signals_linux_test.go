@@ -14,7 +14,7 @@ import (
 func TestSignals_SecondTerminationAllowsCleanup(t *testing.T) {
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
-	ctx, _, stop := withSignals(t.Context(), nil)
+	ctx, _, stop := withSignals(t.Context())
 	defer stop()
 
 	for range 2 {
