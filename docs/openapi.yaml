@@ -3426,9 +3426,21 @@ components:
       type: object
     Pasted:
       additionalProperties: false
-      description: Pasted describes the YAML document that the values of a request
-        were read from.
+      description: Pasted describes a values file.
       properties:
+        allowPlainSecrets:
+          description: Accepts the guessed secrets that cannot become secret inputs
+            as plain values.
+          type: boolean
+        guessedSecrets:
+          description: A tree like the values, with true for each value that looks
+            like a secret. It is ignored for the chart's inputs.
+          type: object
+        values:
+          description: The file's values, including its secrets. They are checked
+            as if merged over those of the request. If omitted, the values of the
+            request are checked, and none becomes a secret input.
+          type: object
         written:
           description: A tree like the values, with the text of each unquoted scalar
             that JSON writes differently, such as 1.10 and no. The text of a key without
@@ -3451,14 +3463,27 @@ components:
       description: PastedResult is the result of comparing pasted values with the
         chart.
       properties:
+        plainSecrets:
+          description: The paths of the guessed secrets that cannot become secret
+            inputs. If there are any, nothing else was checked. Remove them, or set
+            allowPlainSecrets.
+          items:
+            type: string
+          type: array
         problems:
           description: Why the values must not be installed. At most 20 are listed.
           items:
             $ref: '#/components/schemas/PastedProblem'
           type: array
+        secrets:
+          description: The paths of the file's secrets. Send each in secretValues,
+            with its text as it was written.
+          items:
+            type: string
+          type: array
         values:
-          description: The values with the types that the chart expects. Use them
-            instead of those in the request.
+          description: The checked values, with the types that the chart expects and
+            without the secrets. Use them instead of those sent.
           type: object
       required:
       - values
@@ -4088,8 +4113,8 @@ components:
             The plan is that of the request as it was sent.
         pasted:
           $ref: '#/components/schemas/PastedResult'
-          description: For a request with pasted. Omitted if the chart's values are
-            unknown.
+          description: For a request with pasted. Omitted if the chart could not be
+            loaded.
         undeclared:
           description: 'For a request with spec: what an apply keeps of the stored
             spec although its file omits it.'
@@ -4133,8 +4158,8 @@ components:
           type: string
         pasted:
           $ref: '#/components/schemas/Pasted'
-          description: With create or patch, asks to check its values as the CLI checks
-            a values file.
+          description: With create or patch, asks to check a values file as the CLI
+            does.
         patch:
           $ref: '#/components/schemas/PatchRequest'
           description: A request that would patch the addon. An empty patch previews

@@ -109,8 +109,7 @@ test('imports a values file into the installed addon', async () => {
     await waitVisible(v.page.getByRole('main').getByText(problem))
   }
   await paste(v, 'users: [{password: hunter2-hunter2}]')
-  await v.button('Discard imported values').press('Enter')
-  await expect.poll(() => v.focused()).toBe(`Values for ${name}`)
+  await waitVisible(v.button('Send them as plain values anyway'))
 
   await paste(v, `{image: {tag: "7.40"}, password: '${testbed.canary}'}`)
   const apply = await v.enabledButton('Apply changes')

@@ -90,7 +90,7 @@ values:
   database:
     url: ${JSON.stringify(`postgres://example:secret@db/${testbed.canary}`)}`)
   await v.button('Import').click()
-  await waitVisible(v.page.getByText('moved to secret inputs'))
+  await waitVisible(v.page.getByText('worker.replicas, database.url'))
   await v.checkPage()
   expect(await v.textbox('Version').inputValue()).toBe('1.2.0')
   await v.button('Review plan').click()

@@ -439,8 +439,8 @@ func (d *describer) isRecursive(v view, around []view) bool {
 	return false
 }
 
-// isSecretKey reports whether path is valid as a key in a Secret.
-func isSecretKey(path string) bool {
+// IsSecretKey reports whether path is valid as a key in a Secret.
+func IsSecretKey(path string) bool {
 	return len(path) <= maxSecretPath && !strings.ContainsFunc(path, func(r rune) bool {
 		return (r < '0' || r > '9') && (r < 'A' || r > 'Z') && (r < 'a' || r > 'z') && r != '-' && r != '_' && r != '.'
 	})
@@ -461,7 +461,7 @@ func (v view) generate(at position) (string, error) {
 			return "", badGenerator(where, "requires a property that can be addressed by a dotted path")
 		case v.kind(true) != TypeString:
 			return "", badGenerator(where, "requires a property of type string")
-		case !isSecretKey(strings.Join(at.path, ".")):
+		case !IsSecretKey(strings.Join(at.path, ".")):
 			// The fix is part of the message because a plan does not include hints.
 			return "", invalid(displayPath(where), "generated values are stored in a Secret, and %s is not a valid Secret key: use only letters, digits, _ and - in property names, and at most %d characters in the path",
 				displayPath(strings.Join(at.path, ".")), maxSecretPath)

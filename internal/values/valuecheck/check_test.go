@@ -1,6 +1,7 @@
 package valuecheck
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -269,6 +270,31 @@ func TestCheck_WrapperPrefix(t *testing.T) {
 	} {
 		if got := paths(Check(tc.in, tc.schema, nil)); got != tc.want {
 			t.Errorf("%s: got problems at %q, want %q", name, got, tc.want)
+		}
+	}
+}
+
+func TestSeparateSecrets(t *testing.T) {
+	schema := describe(t, `{"properties": {
+		"seed": {"type": "string", "writeOnly": true}, "tokenMode": {"type": "string"},
+		"users": {"type": "array", "items": {"properties": {"key": {"writeOnly": true}}}}}}`, nil)
+	guesses := decode(t, "{tokenMode: true, smtp: {password: true, pin: true}, accounts: [{password: true}], a.b: true}")
+	for file, want := range map[string]string{
+		"{seed: some words, tokenMode: jwt}": "map[tokenMode:jwt] map[seed:some words] [] 0",
+		"seed: 012345":                       "map[] map[seed:012345] [] 0",
+		"seed: no":                           "map[] map[seed:no] [] 0",
+		"seed: ''":                           "map[seed:] map[] [] 0",
+		"{stored: 7, typed: x}":              "map[] map[stored:7 typed:x] [] 0",
+		"smtp: {password: x, host: h}":       "map[smtp:map[host:h]] map[smtp.password:x] [] 0",
+		"smtp: {pin: 1234}":                  "map[smtp:map[pin:1234]] map[] [smtp.pin] 0",
+		"accounts: [{password: x}]":          "map[accounts:[map[password:x]]] map[] [accounts[0].password] 0",
+		"a.b: x":                             `map[a.b:x] map[] [a\.b] 0`,
+		"users: [{key: x}]":                  "map[users:[map[key:x]]] map[] [] 1",
+	} {
+		in := Input{Values: decode(t, file), Written: values.AsWritten([]byte(file)), Secrets: [][]string{{"typed"}}, StoredSecrets: []string{"stored"}}
+		out := in.SeparateSecrets(schema, guesses)
+		if got := fmt.Sprint(out.Plain, out.Secrets, out.Suspected, len(out.Problems)); got != want {
+			t.Errorf("%s: got %s, want %s", file, got, want)
 		}
 	}
 }

@@ -132,7 +132,7 @@ func (in Input) suspects(schema *inputs.Schema) []Suspect {
 	passed := in.passed()
 	current := in.current()
 	return slices.DeleteFunc(Suspects(passed, schema.Outline(), schema), func(s Suspect) bool {
-		// An author who sets both keys knows the right one. A request of the page also repeats the stored values.
+		// An author who sets both keys knows the right one. An edited file also repeats the stored values.
 		_, hasMeant := values.Get(in.Values, s.meantPath())
 		setsBoth := s.BesideMeant && hasMeant && !repeats(in.Values, in.Stored, s.meantPath())
 		return setsBoth || repeats(passed, current, s.Path().Keys())

@@ -1,42 +1,58 @@
-import { asApiError } from '../api/problem'
-import type { PastedProblem, PastedResult, PreviewRequest, Values } from '../api/types'
+import { ApiError } from '../api/problem'
+import type { Api } from '../api/client'
+import type { PastedProblem, PreviewRequest } from '../api/types'
 import type { Pasted } from '../form/pasted'
-import type { Services } from '../services'
-import { applyChange, createRequest, draftInputs, type Draft } from './draft'
+import { guessSecrets } from '../form/secret-detection'
+import { getIn } from '../form/tree'
+import { createRequest, draftInputs, type Draft } from './draft'
 import { withPasted } from './pasted-import'
 
-type Api = Services['api']
+/** A document that fits the chart. Its values have the types that the chart expects, and no secrets. */
+export interface Imported extends Pasted {
+  /** The paths that were moved from values to secretValues. */
+  moved: string[]
+}
 
-export interface CheckedDraft<D = Draft> {
-  /** Has the values with the types that the chart expects. */
-  draft: D
+export interface Refusal {
   problems: PastedProblem[]
+  /** The values that look like secrets, but cannot become secret inputs. The user may accept them as plain values. */
+  plainSecrets: string[]
 }
 
-/** Has the server compare a new addon's pasted values with its chart. `written` is that field of the pasted document. */
-export async function checkPasted(api: Api, draft: Draft, written: Values): Promise<CheckedDraft> {
-  if (!draft.patch.values) return { draft, problems: [] }
-  const result = await compare(api, { create: createRequest(draft), pasted: { written } })
-  const values = result?.values ?? draft.patch.values
-  return { draft: { ...draft, patch: { ...draft.patch, values } }, problems: result?.problems ?? [] }
+/** Has the server compare a document with the chart of a draft, as the CLI compares a values file. */
+export async function checkPasted(
+  api: Api,
+  draft: Draft,
+  pasted: Pasted,
+  allowPlainSecrets: boolean,
+): Promise<Imported | Refusal> {
+  const { values, written } = pasted
+  const preview = await api.preview({
+    // The values may contain secrets, so they are sent apart from the draft.
+    ...requestOf(withPasted(draft, { ...pasted, values: {} }) ?? { ...draft, patch: {} }),
+    pasted: { values, written, guessedSecrets: guessSecrets(values), allowPlainSecrets },
+  })
+  if (!preview.pasted) throw chartNotLoaded(preview.addon.message)
+
+  const { problems = [], plainSecrets = [], secrets: moved = [] } = preview.pasted
+  if (problems.length + plainSecrets.length > 0) return { problems, plainSecrets }
+  const secrets = Object.fromEntries(moved.map((path) => [path, textAt(pasted, path)]))
+  return { ...pasted, values: preview.pasted.values, secretValues: { ...pasted.secretValues, ...secrets }, moved }
 }
 
-/** Merges a document into an installed addon's draft, and checks it likewise. There is no draft if nothing changes. */
-export async function importPasted(api: Api, draft: Draft, pasted: Pasted): Promise<CheckedDraft<Draft | undefined>> {
-  const merged = withPasted(draft, pasted) ?? { ...draft, patch: {}, edited: true }
-  const { values } = draftInputs(merged)
-  const request = { name: draft.name, patch: { ...merged.patch, values }, pasted: { written: pasted.written ?? {} } }
-  const result = await compare(api, request)
-  return { draft: applyChange(merged, { values: result?.values ?? values }), problems: result?.problems ?? [] }
+function requestOf(draft: Draft): PreviewRequest {
+  if (!draft.base) return { create: createRequest(draft) }
+  return { name: draft.name, patch: { ...draft.patch, values: draftInputs(draft).values } }
 }
 
-async function compare(api: Api, request: PreviewRequest): Promise<PastedResult | undefined> {
-  try {
-    const preview = await api.preview(request)
-    return preview.pasted
-  } catch (err) {
-    // The plan page offers to store a change that the server cannot preview.
-    if (asApiError(err).code === 'unavailable') return undefined
-    throw err
-  }
+/** Returns a scalar as it was written, so that 012345 keeps its digits. */
+function textAt({ values, written }: Pasted, path: string): string {
+  const keys = path.split('.')
+  const text = getIn(written, keys)
+  return typeof text === 'string' ? text : String(getIn(values, keys))
+}
+
+function chartNotLoaded(reason: string | undefined): ApiError {
+  const detail = 'The document cannot be checked, because the chart could not be loaded'
+  return new ApiError({ status: 0, code: 'no-current-plan', detail, hint: reason })
 }

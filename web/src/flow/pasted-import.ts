@@ -1,7 +1,7 @@
 import { getOwn } from '../api/json'
 import type { Values } from '../api/types'
 import type { Pasted } from '../form/pasted'
-import { deleteIn, getIn, isObject } from '../form/tree'
+import { deleteIn, isObject } from '../form/tree'
 import { applyChange, draftInputs, type Draft } from './draft'
 
 /** Merges a document into a draft, as the CLI merges a values file. Returns undefined if the addon would not change. */
@@ -9,24 +9,6 @@ export function withPasted(draft: Draft, { values, secretValues, secretRefs, rou
   const secrets = Object.keys({ ...secretValues, ...secretRefs })
   const plain = secrets.reduce((left, path) => deleteIn(left, path.split('.')), draftInputs(draft).values)
   return applyChange({ ...draft, edited: true }, { values: overlay(plain, values), secretValues, secretRefs, route })
-}
-
-/** Moves the values that the chart declares as secret, or that the addon already reads from a Secret. */
-export function withKnownSecrets(pasted: Pasted, draft: Draft): Pasted {
-  const declared = (draft.base?.inputs ?? []).filter((input) => input.secret && !input.keys).map((input) => input.path)
-  let out = pasted
-  for (const path of [...declared, ...Object.keys(draftInputs(draft).secretRefs)]) {
-    const keys = path.split('.')
-    const value = getIn(out.values, keys)
-    if (typeof value !== 'string' || value === '') continue
-    out = {
-      ...out,
-      values: deleteIn(out.values, keys),
-      secretValues: { ...out.secretValues, [path]: value },
-      moved: [...out.moved, path],
-    }
-  }
-  return out
 }
 
 /** Merges mappings recursively. Any other value in `top` wins, including null. */

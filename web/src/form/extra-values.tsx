@@ -7,7 +7,7 @@ import { useDocumentText } from './document-text'
 import { extraValuesId, extraValues, validateExtraValues, type Edit } from './edit-buffer'
 import type { Form } from './fields'
 import { FieldLayout, DocumentArea, Warning } from './field-layout'
-import { suspectedSecrets } from './pasted'
+import { suspectedSecrets } from './secret-detection'
 import type { FieldError, ParseResult } from './validate'
 
 interface Props {

@@ -1,13 +1,12 @@
 import { expect, it } from 'vitest'
-import type { Input } from '../api/types'
 import { addonOf } from '../testing/corpus'
-import { looksSecret } from './secret-detection'
+import { guessSecrets, looksSecret, suspectedSecrets } from './secret-detection'
 import { parsePasted, type Pasted } from './pasted'
 
 const ref = 'oci://ghcr.io/example/charts/example'
 
-function parseOk(doc: unknown, inputs?: Input[]): Pasted {
-  const read = parsePasted(typeof doc === 'string' ? doc : JSON.stringify(doc), inputs)
+function parseOk(doc: unknown): Pasted {
+  const read = parsePasted(typeof doc === 'string' ? doc : JSON.stringify(doc))
   if ('problem' in read) throw new Error(read.problem)
   return read
 }
@@ -36,8 +35,6 @@ it('imports a request', () => {
     values: doc.values,
     secretValues: doc.secretValues,
     secretRefs: doc.secretRefs,
-    moved: [],
-    left: [],
   })
 })
 
@@ -50,8 +47,6 @@ it('imports an API response', () => {
     values: doc.values,
     secretValues: {},
     secretRefs: doc.secretRefs,
-    moved: [],
-    left: [],
   })
 })
 
@@ -107,53 +102,26 @@ it('long integers keep their digits', () => {
   expect(parseOk('{"big": 9007199254740993}').values).toEqual({ big: 9007199254740993n })
 })
 
-it('extracts suspected secrets', () => {
-  const doc = {
-    chart: ref,
-    version: '1.2.0',
-    values: {
-      database: { url: 'postgres://me:pass@db/x', pool: 3 },
-      smtp: { password: 'hunter22', host: 'mail' },
-      tls: { cert: 'x', privateKey: 'y' },
-      secretName: 'kept',
-    },
-  }
-  const read = parseOk(doc)
-  expect(read.moved).toEqual(['database.url', 'smtp.password', 'tls.privateKey'])
-  expect(read.secretValues).toEqual({
-    'database.url': 'postgres://me:pass@db/x',
-    'smtp.password': 'hunter22',
-    'tls.privateKey': 'y',
-  })
-  expect(read.values).toEqual({ database: { pool: 3 }, smtp: { host: 'mail' }, tls: { cert: 'x' }, secretName: 'kept' })
-})
-
-it('prefers the schema to heuristics', () => {
-  const inputs = [
-    { path: 'a.password', secret: false },
-    { path: 'a.greeting', secret: true },
-  ].map((i, order) => ({ ...i, order, type: 'string' as const, required: false, requiredInGroup: false }))
-  expect(parseOk({ a: { password: 'x', greeting: 'y' } }, inputs)).toMatchObject({
-    values: { a: { password: 'x' } },
-    secretValues: { 'a.greeting': 'y' },
-    moved: ['a.greeting'],
-  })
-})
-
-it('reports secrets that cannot be extracted', () => {
-  const read = parseOk({ users: [{ name: 'a', password: 'x' }], 'odd.key': { password: 'y' }, pin: { secret: 5 } })
-  expect(read.left).toEqual(['users[0].password', 'odd.key.password', 'pin.secret'])
-  expect(read.values).toEqual({
+it('guesses secrets by name and by value', () => {
+  const values = {
+    database: { url: 'postgres://me:pass@db/x', pool: 3 },
+    smtp: { password: 'hunter22', host: 'mail' },
     users: [{ name: 'a', password: 'x' }],
-    'odd.key': { password: 'y' },
-    pin: { secret: 5 },
+    secretName: 'kept',
+    token: '',
+  }
+  expect(guessSecrets(values)).toEqual({
+    database: { url: true, pool: false },
+    smtp: { password: true, host: false },
+    users: [{ name: false, password: true }],
+    secretName: false,
+    token: false,
   })
 })
 
 it('detects short secret names', () => {
-  const read = parseOk('{"values":{"smtp":{"pass":"visible-pass"},"tls":{"key":"x"},"passwords":["y"],"pin":1234}}')
-  expect(read.secretValues).toEqual({ 'smtp.pass': 'visible-pass', 'tls.key': 'x' })
-  expect(read.left).toEqual(['passwords[0]', 'pin'])
+  const values = { smtp: { pass: 'visible-pass' }, tls: { key: 'x' }, passwords: ['y'], pin: 1234 }
+  expect(suspectedSecrets(values)).toEqual(['smtp.pass', 'tls.key', 'passwords[0]', 'pin'])
 })
 
 it.each([

@@ -1,10 +1,7 @@
-import { parse, deepEqual } from '../api/json'
-import type { AddonRoute, Input, SecretRef, Values } from '../api/types'
-import { inputKeys } from './fields'
-import { isNumber } from './validate'
-import { looksSecret } from './secret-detection'
+import { parse } from '../api/json'
+import type { AddonRoute, SecretRef, Values } from '../api/types'
 import { depthOf, maxDepth, formatPosition, scan } from './json-scanner'
-import { getIn, isObject, deleteIn, type Keys } from './tree'
+import { getIn, isObject, type Keys } from './tree'
 import { asWritten, toJson } from './yaml'
 
 export interface Pasted {
@@ -14,16 +11,12 @@ export interface Pasted {
   digest?: string
   name?: string
   route?: AddonRoute
-  /** Excludes detected secrets. */
+  /** May include secrets, which the server identifies. */
   values: Values
   /** The part of the values that JSON writes differently, as text. Undefined if there is none. */
   written?: Values
   secretValues: Record<string, string>
   secretRefs: Record<string, SecretRef>
-  /** Paths moved from values to secretValues, in document order. */
-  moved: string[]
-  /** Paths of suspected secrets that cannot be moved. */
-  left: string[]
 }
 
 const maxLength = 1 << 20 // the API's request size limit
@@ -49,22 +42,19 @@ const secretPath = /^[-_a-zA-Z0-9]+(?:\.[-_a-zA-Z0-9]+)*$/
 /** The message must not contain any value. */
 class ImportError extends Error {}
 
-/**
- * Parses an API request or response, a ZaentrumAddon, or bare values. Moves secrets out of the plain values, using
- * the chart's inputs if known and heuristics otherwise.
- */
-export function parsePasted(text: string, inputs?: Input[]): Pasted | { problem: string } {
+/** Parses an API request or response, a ZaentrumAddon, or bare values. */
+export function parsePasted(text: string): Pasted | { problem: string } {
   try {
-    return extractSecrets(read(text), inputs)
+    const pasted = read(text)
+    checkSources(pasted)
+    return pasted
   } catch (err) {
     if (err instanceof ImportError) return { problem: err.message }
     throw err
   }
 }
 
-type Document = Omit<Pasted, 'moved' | 'left'>
-
-function read(source: string): Document {
+function read(source: string): Pasted {
   if (source.trim() === '') throw new ImportError('The document is empty')
   if (new TextEncoder().encode(source).length > maxLength) throw new ImportError('The document is larger than 1024 KiB')
   const text = toJson(source)
@@ -115,7 +105,7 @@ function isRequest(doc: Values): boolean {
 
 const isReference = (v: unknown) => typeof v === 'string' && /^(?:oci|https):\/\//.test(v)
 
-function fromRequest(doc: Values): Document {
+function fromRequest(doc: Values): Pasted {
   // A response of the API also has the addon's status, which gains fields with each release.
   const isResponse = isObject(doc.chart) && Object.hasOwn(doc, 'phase')
   const unknown = isResponse ? undefined : Object.keys(doc).find((key) => !requestFields.has(key))
@@ -148,7 +138,7 @@ function sources(field: string, from: unknown): Record<string, SecretRef> {
   return references(Object.fromEntries(secretRefs))
 }
 
-function fromResource(doc: Values): Document {
+function fromResource(doc: Values): Pasted {
   const spec = object('spec', doc.spec)
   const chart = object('spec.chart', spec.chart)
   return {
@@ -166,7 +156,7 @@ function fromResource(doc: Values): Document {
 }
 
 /** Checks what the form reads. The API validates the rest. */
-function routeField(value: unknown): Pick<Document, 'route'> {
+function routeField(value: unknown): Pick<Pasted, 'route'> {
   if (value === undefined || value === null) return {}
   const route = object('route', value)
   if (route.mode !== 'Isolated' && route.mode !== 'Shared')
@@ -183,8 +173,8 @@ function routeField(value: unknown): Pick<Document, 'route'> {
 
 function stringFields(
   fields: Record<'ref' | 'version' | 'digest' | 'name', unknown>,
-): Pick<Document, 'ref' | 'version' | 'digest' | 'name'> {
-  const out: Pick<Document, 'ref' | 'version' | 'digest' | 'name'> = {}
+): Pick<Pasted, 'ref' | 'version' | 'digest' | 'name'> {
+  const out: Pick<Pasted, 'ref' | 'version' | 'digest' | 'name'> = {}
   for (const [name, value] of Object.entries(fields)) {
     if (value === undefined || value === null || value === '') continue
     if (typeof value !== 'string') throw new ImportError(`${name === 'ref' ? 'chart' : name} must be a string`)
@@ -226,8 +216,8 @@ function checkPath(field: string, path: string) {
   if (path.split('.')[0] === 'zaentrum') throw new ImportError(`${field}: ${path} is reserved for the platform`)
 }
 
-function extractSecrets(doc: Document, inputs: Input[] | undefined): Pasted {
-  const out: Pasted = { ...doc, secretValues: { ...doc.secretValues }, moved: [], left: [] }
+/** Refuses an input that has two sources. */
+function checkSources(doc: Pasted) {
   for (const path of Object.keys(doc.secretValues)) {
     if (Object.hasOwn(doc.secretRefs, path)) throw new ImportError(`${path} is in both secretValues and secretRefs`)
   }
@@ -235,42 +225,4 @@ function extractSecrets(doc: Document, inputs: Input[] | undefined): Pasted {
     if (getIn(doc.values, path.split('.')) !== undefined)
       throw new ImportError(`${path} is set as both a secret and a plain value; remove it from values`)
   }
-  for (const { keys, value, inList } of findSecrets(doc.values, [], inputs)) {
-    const path = keys.join('.')
-    if (
-      value === undefined ||
-      inList ||
-      path.length > 250 ||
-      keys.some((key) => key === '' || key.includes('.')) ||
-      !secretPath.test(path)
-    ) {
-      out.left.push(path)
-      continue
-    }
-    out.values = deleteIn(out.values, keys)
-    out.secretValues = Object.fromEntries([...Object.entries(out.secretValues), [path, value]])
-    out.moved.push(path)
-  }
-  return out
-}
-
-/** Returns the paths of the values that look like secrets. */
-export const suspectedSecrets = (values: Values) => findSecrets(values, [], undefined).map(({ keys }) => keys.join('.'))
-
-interface Leaf {
-  keys: Keys
-  /** Undefined for numbers, which stay in place because a secret would turn them into strings. */
-  value: string | undefined
-  inList: boolean
-}
-
-function findSecrets(v: unknown, keys: Keys, inputs: Input[] | undefined, inList = false): Leaf[] {
-  if (Array.isArray(v))
-    return v.flatMap((item, i) => findSecrets(item, [...keys.slice(0, -1), `${keys.at(-1) ?? ''}[${i}]`], inputs, true))
-  if (isObject(v)) return Object.entries(v).flatMap(([key, item]) => findSecrets(item, [...keys, key], inputs, inList))
-  if ((typeof v !== 'string' && !isNumber(v)) || v === '') return []
-  const input = inputs?.find((i) => deepEqual(inputKeys(i), keys))
-  return (input ? input.secret : looksSecret(keys, String(v)))
-    ? [{ keys, value: typeof v === 'string' ? v : undefined, inList }]
-    : []
 }

@@ -1,7 +1,8 @@
-import type { Keys } from './tree'
+import type { Values } from '../api/types'
+import { isObject, type Keys } from './tree'
+import { isNumber } from './validate'
 
-// Heuristics for detecting secrets before the chart's schema is known. A false positive is merely stored in a Secret; a
-// false negative is checked against the schema during planning.
+// Heuristics for the values that a chart does not declare as inputs. A false positive is merely stored in a Secret.
 
 /** Words that indicate a secret anywhere in a key. */
 const secretWords =
@@ -50,6 +51,31 @@ const secretFormats = [
   /^(?:AKIA|ASIA)[A-Z0-9]{16}$/,
   /^(?:Basic|Bearer) [\w+/=.-]{12,}$/,
 ]
+
+/** Returns a tree like the values, with true for each value that looks like a secret. */
+export function guessSecrets(values: Values): Values {
+  return mapScalars(values, [], isSuspected) as Values
+}
+
+/** Returns the paths of the values that look like secrets. */
+export function suspectedSecrets(values: Values): string[] {
+  const paths: string[] = []
+  mapScalars(values, [], (keys, value) => isSuspected(keys, value) && paths.push(keys.join('.')))
+  return paths
+}
+
+/** An item's index is part of its list's key, as in users[0]. */
+function mapScalars(tree: unknown, keys: Keys, replace: (keys: Keys, value: unknown) => unknown): unknown {
+  if (Array.isArray(tree))
+    return tree.map((item, i) => mapScalars(item, [...keys.slice(0, -1), `${keys.at(-1) ?? ''}[${i}]`], replace))
+  if (!isObject(tree)) return replace(keys, tree)
+  return Object.fromEntries(Object.entries(tree).map(([key, item]) => [key, mapScalars(item, [...keys, key], replace)]))
+}
+
+function isSuspected(keys: Keys, value: unknown): boolean {
+  const hasText = (typeof value === 'string' && value !== '') || isNumber(value)
+  return hasText && looksSecret(keys, String(value))
+}
 
 export function looksSecret(keys: Keys, value: string): boolean {
   if (secretFormats.some((shape) => shape.test(value))) return true

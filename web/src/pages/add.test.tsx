@@ -152,6 +152,7 @@ describe('pasting a document', () => {
 
   it('fills the form and extracts secrets', async () => {
     await open()
+    instance.pasted = { values: { worker: { replicas: 2 } }, secrets: ['database.password'] }
     const area = paste(`kind: ZaentrumAddon
 spec:
   chart: {ref: ${created.chart}, version: 1.2.0}
@@ -161,8 +162,7 @@ spec:
       password: ${secret}`)
     const list = await screen.findByRole('list', { name: 'from the document' })
     expect(area.value).toBe('')
-    expect(list.textContent).toContain('Values: worker.replicas')
-    expect(list.textContent).toContain('Moved to secret inputs: database.password')
+    expect(list.textContent).toContain('Values: worker.replicas, database.password')
     expect(allPageText()).not.toContain('canary-93')
     plan()
     expect(await install()).toEqual({
@@ -170,6 +170,7 @@ spec:
       values: { worker: { replicas: 2 } },
       secretValues: { 'database.password': secret },
     })
+    expect(instance.previews()[0]?.create?.values).toBeUndefined()
     expect(allPageText()).not.toContain('canary-93')
   })
 
@@ -181,7 +182,7 @@ spec:
     await screen.findByRole('list', { name: 'from the document' })
     plan()
     expect(await install()).toEqual({ ...created, values })
-    expect(instance.previews()[0]?.pasted).toEqual({ written: values })
+    expect(instance.previews()[0]?.pasted).toMatchObject({ values: { image: { tag: 7.4 } }, written: values })
   })
 
   it('shows why the server refuses the values, and opens no plan', async () => {
@@ -198,6 +199,7 @@ spec:
 
   it('carries the document over to an addon that has the name', async () => {
     instance.put('example', { values: { kept: 1 } })
+    instance.pasted = { values: { level: 'debug' }, secrets: ['password'] }
     await open()
     paste({ chart: created.chart, version: '1.2.0', values: { level: 'debug', password: secret } })
     await screen.findByRole('list', { name: 'from the document' })
@@ -234,12 +236,18 @@ spec:
       values: { accounts: [{ password: secret }] },
     })
     await screen.findByRole('list', { name: 'from the document' })
+    instance.pasted = { values: {}, plainSecrets: ['accounts[0].password'] }
     plan()
-    await waitFor(() => expect(document.activeElement?.id).toBe('add-plain'))
-    expect(instance.writes()).toEqual([])
-    fireEvent.click(screen.getByLabelText('Send them as plain values anyway'))
-    plan()
+    await screen.findByText('accounts[0].password')
+    instance.pasted = undefined
+    await click('Send them as plain values anyway')
     expect(await install()).toEqual({ ...created, values: { accounts: [{ password: secret }] } })
+    expect(
+      instance
+        .previews()
+        .slice(0, 2)
+        .map((request) => request.pasted?.allowPlainSecrets),
+    ).toEqual([false, true])
   })
 
   it('reports syntax errors and keeps the text', async () => {

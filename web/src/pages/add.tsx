@@ -1,17 +1,17 @@
 import { useCallback, useEffect, useRef, useState, type SyntheticEvent } from 'react'
 import type { Availability } from '../api/types'
-import { applyChange, carriedOver } from '../flow/draft'
+import { carriedOver } from '../flow/draft'
 import { useDraft } from '../flow/draft-context'
 import { defaultName, validateDigest, validateName, parseReference } from '../flow/reference'
 import type { Pasted } from '../form/pasted'
-import { Button, Card, Checkbox, TextInput } from '../ui'
+import { Button, Card, TextInput } from '../ui'
 import { AddressForm } from './address'
 import { CatalogSearch } from './catalog/search'
 import { PageHeader, backToList, UnavailableNotice } from './common'
 import { useNewAddon } from './new-addon'
 import { Paste, ImportSummary } from './paste'
 
-type FieldErrors = Partial<Record<'ref' | 'version' | 'digest' | 'name' | 'plain', string>>
+type FieldErrors = Partial<Record<'ref' | 'version' | 'digest' | 'name', string>>
 
 /** Selects a chart to preview, from the catalog or by reference, or registers an address. */
 export default function AddPage({ availability }: { availability: Availability | undefined }) {
@@ -24,7 +24,6 @@ export default function AddPage({ availability }: { availability: Availability |
   const [name, setName] = useState(draft && draft.name !== defaultName(ref) ? draft.name : '')
   const [invalid, setInvalid] = useState<FieldErrors>({})
   const [pasted, setPasted] = useState<Pasted>()
-  const [plain, setPlain] = useState(false)
   const [unfolded, setUnfolded] = useState(false)
   const unfold = useCallback(() => setUnfolded(true), [])
   const form = useRef<HTMLFormElement>(null)
@@ -38,7 +37,6 @@ export default function AddPage({ availability }: { availability: Availability |
 
   const importDocument = (p: Pasted) => {
     replacePasted(p)
-    setPlain(false)
     setInvalid({})
     // Keep the fields that the document does not set.
     if (p.ref !== undefined) {
@@ -62,8 +60,6 @@ export default function AddPage({ availability }: { availability: Availability |
     const addonName = name.trim() || proposed
     if (!found.ref && addonName === '') found.name = 'Cannot derive a name from the reference. Enter a name.'
     else if (addonName !== '' && validateName(addonName)) found.name = validateName(addonName)
-    if (pasted && pasted.left.length > 0 && !plain)
-      found.plain = 'Confirm this, or remove these values from the document'
     setInvalid(found)
     if ('invalid' in source || Object.values(found).some(Boolean)) return
     // Inputs entered earlier are kept only for the same chart.
@@ -71,11 +67,11 @@ export default function AddPage({ availability }: { availability: Availability |
     const start = {
       name: addonName,
       base: undefined,
-      edited: pasted !== undefined || draft?.edited,
+      edited: draft?.edited,
       versionIsDefault: source.ref.startsWith('oci://') && !source.version && !digest.trim(),
       patch: { ...inputs, chart: source.ref, version: source.version || undefined, digest: digest.trim() || undefined },
     }
-    review(applyChange(start, pasted ?? {}) ?? start, pasted)
+    review(start, pasted)
   }
 
   return (
@@ -90,7 +86,7 @@ export default function AddPage({ availability }: { availability: Availability |
       <div className="columns">
         {unavailable ? null : <CatalogSearch onUnavailable={unfold} />}
         <div className="stack">
-          <form ref={form} onSubmit={submit} noValidate>
+          <form ref={form} onSubmit={submit} onChange={clearNotices} noValidate>
             <Card
               title="Install by reference"
               actions={
@@ -143,15 +139,9 @@ export default function AddPage({ availability }: { availability: Availability |
                 />
                 {pasted ? (
                   <ImportSummary pasted={pasted} onDrop={() => replacePasted(undefined)}>
-                    {pasted.left.length > 0 ? (
-                      <Checkbox
-                        id="add-plain"
-                        label="Send them as plain values anyway"
-                        error={invalid.plain}
-                        checked={plain}
-                        onChange={(e) => setPlain(e.target.checked)}
-                      />
-                    ) : null}
+                    <p className="small soft">
+                      Review plan checks these values against the chart, and moves its secrets to secret inputs.
+                    </p>
                   </ImportSummary>
                 ) : null}
               </div>

@@ -619,14 +619,15 @@ describe('a pasted document', () => {
   it('is merged with the addon’s values, and its secrets become secret inputs', async () => {
     const secretRefs = { phrase: { name: 'stored', key: 'phrase' } }
     instance.put('example', { values: { worker: { level: 'info' }, database: { url: 'plain' } }, secretRefs })
-    await importDocument('worker: {replicas: 3}\ndatabase: {url: canary-93}\nphrase: canary-93')
+    instance.pasted = { values: { worker: { replicas: 3 } }, secrets: ['database.url', 'phrase'] }
+    await importDocument('worker: {replicas: 3}\ndatabase: {url: canary-93}\nphrase: 012345')
     await screen.findByText('database.url, phrase')
     expect(screen.getByLabelText<HTMLInputElement>('Replicas').value).toBe('3')
     expect(allPageText()).not.toContain('canary-93')
     await confirm()
     expect(instance.writes()[0]?.[1]).toEqual({
       values: { worker: { level: 'info', replicas: 3 } },
-      secretValues: { 'database.url': 'canary-93', phrase: 'canary-93' },
+      secretValues: { 'database.url': 'canary-93', phrase: '012345' },
       suspend: true,
       generation: 1,
     })
@@ -649,18 +650,12 @@ describe('a pasted document', () => {
     expect(screen.queryByRole('button', { name: 'Discard edits' })).toBeNull()
   })
 
-  it('moves the focus to the heading when it is discarded', async () => {
-    await importDocument('users: [{password: hunter2-hunter2}]')
-    const discard = await screen.findByRole('button', { name: 'Discard imported values' })
-    act(() => discard.focus())
-    fireEvent.click(discard)
-    await waitForPage('Values for example')
-  })
-
   it('sends a suspected secret as a plain value only on request', async () => {
+    instance.pasted = { values: {}, plainSecrets: ['users[0].password'] }
     await importDocument('users: [{password: hunter2-hunter2}]')
     await screen.findByText(/These look like secrets but/)
-    expect(instance.previews()).toEqual([])
+    expect(JSON.stringify(instance.previews().map((request) => request.patch))).not.toContain('hunter2')
+    instance.pasted = undefined
     await click('Send them as plain values anyway')
     await screen.findByRole('button', { name: 'Discard edits' })
     await click('Discard edits')

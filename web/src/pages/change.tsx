@@ -332,7 +332,9 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
               onChange={edit}
             />
           ) : null}
-          {stored && mode === 'values' && !state.locked ? <ImportValues stored={stored} /> : null}
+          {stored && mode === 'values' && !state.locked ? (
+            <ImportValues unedited={{ name, base: stored, patch: {} }} />
+          ) : null}
         </div>
         {singleColumn && sections ? (
           <div {...planBody} aria-label="rest of the plan">

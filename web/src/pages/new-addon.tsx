@@ -1,11 +1,11 @@
 import { useState, type MouseEvent } from 'react'
 import { asApiError } from '../api/problem'
-import type { AddonChart, PastedProblem } from '../api/types'
+import type { AddonChart } from '../api/types'
 import { useAction } from '../flow/action'
 import type { Draft } from '../flow/draft'
 import { useDraft } from '../flow/draft-context'
-import { checkPasted, importPasted } from '../flow/pasted-check'
-import { withKnownSecrets } from '../flow/pasted-import'
+import { checkPasted, type Refusal } from '../flow/pasted-check'
+import { withPasted } from '../flow/pasted-import'
 import type { Pasted } from '../form/pasted'
 import { Link, useRouter } from '../router'
 import { useServices } from '../services'
@@ -21,29 +21,35 @@ export function useNewAddon() {
   const { run, error, disabledReason } = useAction()
   /** The addon that has the name, and the document that was meant for the new one. */
   const [taken, setTaken] = useState<{ addon: AddonChart; pasted: Pasted | undefined }>()
-  const [problems, setProblems] = useState<PastedProblem[]>([])
+  const [refused, setRefused] = useState<{ refusal: Refusal; allowPlain: () => void }>()
 
   const clearNotices = () => {
     setTaken(undefined)
-    setProblems([])
+    setRefused(undefined)
   }
 
-  /** `pasted` is set if the draft's values are from that document. */
+  /** Merges a document into a draft, if there is one, and opens the draft's page. */
+  const open = (draft: Draft, pasted: Pasted | undefined, allowPlainSecrets = false) => {
+    const show = (shown: Draft | undefined) => {
+      setDraft(shown)
+      go({ page: draft.base ? 'values' : 'plan', name: draft.name })
+    }
+    if (!pasted) return show(draft)
+    setRefused(undefined)
+    run(checkPasted(api, draft, pasted, allowPlainSecrets), (checked) => {
+      if ('problems' in checked) setRefused({ refusal: checked, allowPlain: () => open(draft, pasted, true) })
+      else show(withPasted(draft, checked))
+    })
+  }
+
   const review = (draft: Draft, pasted?: Pasted) => {
-    const { name } = draft
     clearNotices()
-    const lookup = api.addon(name).catch((err: unknown) => {
+    const lookup = api.addon(draft.name).catch((err: unknown) => {
       if (asApiError(err).code !== 'not-found') throw err
     })
-    const check = lookup.then(async (existing) => {
-      if (existing) return existing
-      return pasted ? checkPasted(api, draft, pasted.written ?? {}) : { draft, problems: [] }
-    })
-    run(check, (checked) => {
-      if ('doc' in checked) return setTaken({ addon: checked.doc, pasted })
-      if (checked.problems.length > 0) return setProblems(checked.problems)
-      setDraft(checked.draft)
-      go({ page: 'plan', name })
+    run(lookup, (existing) => {
+      if (existing) setTaken({ addon: existing.doc, pasted })
+      else open(draft, pasted)
     })
   }
 
@@ -51,19 +57,13 @@ export function useNewAddon() {
   const editValues = (e: MouseEvent) => {
     if (!taken?.pasted) return
     e.preventDefault()
-    const { name } = taken.addon
-    const unchanged = { name, base: taken.addon, patch: {} }
-    run(importPasted(api, unchanged, withKnownSecrets(taken.pasted, unchanged)), (checked) => {
-      if (checked.problems.length > 0) return setProblems(checked.problems)
-      setDraft(checked.draft)
-      go({ page: 'values', name })
-    })
+    open({ name: taken.addon.name, base: taken.addon, patch: {} }, taken.pasted)
   }
 
   const notices = error ? (
     <ErrorNotice error={error} />
-  ) : problems.length > 0 ? (
-    <PastedProblems problems={problems} />
+  ) : refused ? (
+    <PastedProblems refusal={refused.refusal} onAllowPlain={refused.allowPlain} />
   ) : taken ? (
     <Notice kind="warn" live title={`Addon ${taken.addon.name} already exists`}>
       <p className="row tight">

@@ -1,20 +1,19 @@
 import { useState, type ReactNode } from 'react'
-import type { Input, Values } from '../api/types'
+import type { Values } from '../api/types'
 import { parsePasted, type Pasted } from '../form/pasted'
 import { focusHeading } from '../router'
-import { Button, Card, count, Notice, TextArea, useAnnounce } from '../ui'
+import { Button, Card, Notice, TextArea } from '../ui'
 
 const areaId = 'add-paste'
 
 /** Imports a chart reference and values from YAML or JSON. The text is then cleared, since it may contain secrets. */
-export function Paste({ inputs, onImport }: { inputs?: Input[] | undefined; onImport: (pasted: Pasted) => void }) {
+export function Paste({ onImport }: { onImport: (pasted: Pasted) => void }) {
   const [problem, setProblem] = useState('')
-  const announce = useAnnounce()
 
   const read = () => {
     const area = document.getElementById(areaId)
     if (!(area instanceof HTMLTextAreaElement)) return
-    const pasted = parsePasted(area.value, inputs)
+    const pasted = parsePasted(area.value)
     if ('problem' in pasted) {
       setProblem(pasted.problem)
       area.focus()
@@ -22,8 +21,6 @@ export function Paste({ inputs, onImport }: { inputs?: Input[] | undefined; onIm
     }
     area.value = ''
     setProblem('')
-    const moved = pasted.moved.length > 0 ? `, and ${count(pasted.moved.length, 'secret')} moved to secret inputs` : ''
-    announce(`Document imported${moved}`)
     onImport(pasted)
   }
 
@@ -32,7 +29,7 @@ export function Paste({ inputs, onImport }: { inputs?: Input[] | undefined; onIm
       <TextArea
         id={areaId}
         label="Document"
-        help="YAML or JSON: an API request or response, a ZaentrumAddon resource, or only values. Detected secrets are sent as secret inputs."
+        help="YAML or JSON: an API request or response, a ZaentrumAddon resource, or only values. Its secrets become secret inputs."
         error={problem || undefined}
         onPaste={() => requestAnimationFrame(read)}
       />
@@ -46,22 +43,25 @@ const shownPaths = 12
 /** Lists the imported paths, never their values. */
 export function ImportSummary({
   pasted,
+  moved = [],
   onDrop,
   children,
 }: {
   pasted: Pasted
+  /** The secrets that were among the values. */
+  moved?: string[]
   onDrop?: () => void
   children: ReactNode
 }) {
-  const values = pathsOf(pasted.values).filter((path) => !pasted.left.includes(path))
-  const given = Object.keys(pasted.secretValues).filter((path) => !pasted.moved.includes(path))
+  const values = pathsOf(pasted.values)
+  const given = Object.keys(pasted.secretValues).filter((path) => !moved.includes(path))
   const refs = Object.entries(pasted.secretRefs)
   const drop = () => {
     focusHeading()
     onDrop?.()
   }
   return (
-    <Notice title="From the document">
+    <Notice live title="From the document">
       <ul className="list-plain small" aria-label="from the document">
         {values.length > 0 ? (
           <li>
@@ -74,9 +74,9 @@ export function ImportSummary({
             Secret inputs: <Paths of={given} />
           </li>
         ) : null}
-        {pasted.moved.length > 0 ? (
+        {moved.length > 0 ? (
           <li>
-            Moved to secret inputs: <Paths of={pasted.moved} />
+            Moved to secret inputs: <Paths of={moved} />
           </li>
         ) : null}
         {refs.map(([path, ref]) => (
@@ -84,15 +84,7 @@ export function ImportSummary({
             <code>{path}</code> is read from the Secret <code>{ref.name}</code>
           </li>
         ))}
-        {pasted.left.length > 0 ? (
-          <li className="warn-text">
-            These look like secrets but will be stored as plain values, visible to anyone who can view the addon:{' '}
-            <Paths of={pasted.left} />
-          </li>
-        ) : null}
-        {values.length + given.length + pasted.moved.length + refs.length + pasted.left.length === 0 ? (
-          <li>No values</li>
-        ) : null}
+        {values.length + given.length + moved.length + refs.length === 0 ? <li>No values</li> : null}
       </ul>
       {children}
       {onDrop ? (
@@ -106,7 +98,7 @@ export function ImportSummary({
   )
 }
 
-function Paths({ of }: { of: string[] }) {
+export function Paths({ of }: { of: string[] }) {
   const more = of.slice(shownPaths)
   return (
     <>

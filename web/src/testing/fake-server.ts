@@ -55,7 +55,7 @@ export class FakeServer {
   diff: ObjectDiff[] = []
   /** The answer to a preview that asks what it inherits. */
   inherited: Inherited | undefined
-  /** The answer to a preview of pasted values. */
+  /** The answer to a preview of pasted values. By default, they are accepted as plain values. */
   pasted: PastedResult | undefined
   /** The inputs of a new addon. */
   inputs: Input[] | undefined
@@ -311,7 +311,7 @@ export class FakeServer {
     return json({
       addon: withPlan({ ...doc, generation: this.charts.get(doc.name)?.generation ?? 0 }, this.plan, this.summary),
       diff: this.diff,
-      pasted: pasted && this.pasted,
+      pasted: pasted && (this.pasted ?? { values: pasted.values }),
       inherited: inherit &&
         this.inherited && { ...this.inherited, route: inherit.route ? this.inherited.route : undefined },
     })
