@@ -1,21 +1,12 @@
-import { useCallback, useEffect, useLayoutEffect, useState, useSyncExternalStore } from 'react'
-import { ApiError, asApiError, isResponseLost } from '../api/problem'
-import type { AddonChart, Change } from '../api/types'
-import { boundService } from '../flow/binding'
-import { applyChange, originOf, rebase, type Draft } from '../flow/draft'
-import { useDraft, useEditorActivity, useReloadableDraft } from '../flow/draft-context'
-import { editorState, type EditorStep } from '../flow/editor-state'
+import { useLayoutEffect, useState } from 'react'
+import type { AddonChart } from '../api/types'
+import { originOf, type Draft } from '../flow/draft'
+import { useDraft, useReloadableDraft } from '../flow/draft-context'
+import { useEditor, type EditorModel } from '../flow/editor'
 import { useFocusInView } from '../flow/focus-in-view'
-import { installReviewed, saveDraft, wasSaved, type LostSave } from '../flow/install'
-import { useOwnServices } from '../flow/own-services'
 import { versionChange } from '../flow/plan-rows'
-import { usePreview } from '../flow/preview'
-import { withSecretsKept } from '../flow/rollback'
-import { withSuggestions } from '../flow/suggestions'
 import { useAddon, useDelayedFlag } from '../flow/watch'
-import { UnsavedTracker } from '../form'
-import { focusHeading, useIsCurrentPage, useRouter } from '../router'
-import { useServices } from '../services'
+import { focusHeading, useRouter } from '../router'
 import { Skeleton, Notice, useAnnounce, useSingleColumn } from '../ui'
 import { ActionBar } from './change-actions'
 import { ConfirmationDialog } from './change-confirmation'
@@ -101,169 +92,77 @@ interface EditorProps {
   onVersions: (versions: string | undefined) => void
 }
 
-const savedNotInstalled = new ApiError({
-  status: 0,
-  code: 'unreachable',
-  detail: 'Your change was saved, but not installed',
-  hint: 'The server’s response was lost. Install the change, or discard it.',
-})
-
 function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
-  const { api, flash, username, appsDomain } = useServices()
   const { go } = useRouter()
-  const isCurrentPage = useIsCurrentPage()
   const announce = useAnnounce()
-  const [draft, setDraft] = useDraft()
-  const [unsaved] = useState(() => new UnsavedTracker())
-  const typing = useSyncExternalStore(unsaved.subscribe, unsaved.getSnapshot)
-  // From the click on Install, live updates are ignored so that the plan cannot change under the confirmation.
-  const [frozen, setFrozen] = useState<{ step: Exclude<EditorStep, 'editing'>; stored: AddonChart | undefined }>()
-  const stored = frozen ? frozen.stored : live
-  const step = frozen?.step ?? 'editing'
-  useEditorActivity(step === 'writing' ? 'writing' : typing ? 'typing' : 'idle')
-  /** The generation whose stored change the user chose to install. Opening its plan counts as that choice. */
-  const [accepted, setAccepted] = useState(mode === 'plan' && !draft ? live?.generation : undefined)
-  const [mismatch, setMismatch] = useState(false)
-  const [atomic, setAtomic] = useState(false)
-  const [error, setError] = useState<ApiError>()
-  const review = usePreview(name, stored, draft)
-  const { doc, current } = review
-  const own = useOwnServices(doc, draft)
-  const suggested = draft && !frozen ? withSuggestions(draft, review, appsDomain, own.services) : draft
-  // Before paint, so that the plan without the suggestions cannot be installed.
-  useLayoutEffect(() => {
-    if (suggested !== draft) setDraft((now) => (now === draft ? suggested : now))
-  }, [draft, suggested, setDraft])
-
-  // If the response to a save is lost, only the stored addon can show that it succeeded.
-  const [lostSave, setLostSave] = useState<LostSave>()
-  const [recovered, setRecovered] = useState<{ sent: Draft; saved: AddonChart }>()
-  if (lostSave && stored && wasSaved(lostSave, stored, username)) {
-    setLostSave(undefined)
-    setRecovered({ sent: lostSave.draft, saved: stored })
-    setAccepted(stored.generation)
-    setError(savedNotInstalled)
-  }
-  // Before paint, so that the user's own change is never shown as a conflict.
-  useLayoutEffect(() => {
-    if (recovered) setDraft((now) => (now && now !== recovered.sent ? rebase(now, recovered.saved) : undefined))
-  }, [recovered, setDraft])
-
-  const state = editorState({
-    stored,
-    draft,
-    review,
-    accepted,
-    step,
-    typing,
-    mismatch,
-    serviceBlocker: own.blocker,
-    atomic,
-  })
-  const { hasPlan, shown, notices, announcement } = state
-  const versions = shown && versionChange(shown)
+  const editor = useEditor({ name, live, reload, opensPlan: mode === 'plan' })
+  const { draft, stored, review, state, write } = editor
+  const { doc } = review
+  const { notices } = state
+  const versions = state.shown && versionChange(state.shown)
   useLayoutEffect(() => onVersions(versions), [onVersions, versions])
-  // The last plan is dimmed if its replacement is slow.
-  const dimmed = useDelayedFlag(hasPlan && !current, 1) ? 'stale' : ''
-  const form = useFocusInView()
-  const singleColumn = useSingleColumn()
-
-  useEffect(() => {
-    if (announcement) announce(announcement)
-  }, [announcement, announce])
-
-  const edit = useCallback(
-    (change: Change) => {
-      setMismatch(false)
-      setDraft((old) => applyChange({ name, base: stored, patch: {}, ...old, edited: true }, change))
-    },
-    [setDraft, name, stored],
-  )
-
-  const keepSecrets = (kept: boolean) => {
-    setMismatch(false)
-    setDraft((old) => old && withSecretsKept(old, kept))
-  }
-
-  const loadLatest = async () => {
-    try {
-      const [latest] = await Promise.all([api.addon(name), reload()])
-      setDraft((old) => (old?.name === name ? rebase(old, latest.doc) : old))
-      setError(undefined)
-    } catch (err) {
-      setError(asApiError(err))
-    }
-  }
-
-  /** Unbinds a planned service that another user has created, so that sharing it is an explicit choice. */
-  const unbind = (id: string) =>
-    edit({
-      clearSecrets: Object.entries(draft?.patch.secretRefs ?? {}).flatMap(([path, ref]) =>
-        boundService(ref) === id ? [path] : [],
-      ),
-    })
-
-  /** Stores the draft and, if a reviewed plan is passed, creates its services first and installs it afterwards. */
-  const write = async (reviewed?: AddonChart) => {
-    setFrozen({ step: 'writing', stored })
-    setError(undefined)
-    setMismatch(false)
-    let saved: number | undefined
-    let failure: ApiError | undefined
-    try {
-      if (reviewed) await own.provision(unbind)
-      if (draft) saved = await saveDraft(api, draft, reviewed)
-      if (reviewed && (await installReviewed(api, reviewed, saved ?? reviewed.generation, atomic))) {
-        announce(`${name} is being installed`)
-        if (isCurrentPage()) go({ page: 'addon', name })
-        else setDraft((now) => (now === draft ? undefined : now))
-        return
-      }
-    } catch (err) {
-      failure = asApiError(err)
-      if (draft && saved === undefined && isResponseLost(failure)) setLostSave({ draft, previewed: reviewed })
-    }
-    if (!isCurrentPage())
-      flash({
-        kind: 'warn',
-        text: `${name} was not installed: ${failure?.message ?? 'its plan needs review'}`,
-        hint: failure?.hint,
-      })
-    await reload()
-    if (saved !== undefined) {
-      setDraft((now) => (now === draft ? undefined : now))
-      setAccepted(saved)
-      setLostSave(undefined)
-    }
-    setError(failure)
-    setMismatch(reviewed !== undefined && !failure)
-    setFrozen(undefined)
-  }
 
   const submit = (reviewed?: AddonChart) => {
     // Text that is still being typed, or is invalid, is not part of the plan.
-    if (typing) {
-      const valid = unsaved.send()
+    if (editor.typing) {
+      const valid = editor.unsaved.send()
       announce(valid ? 'Review the updated plan before installing' : 'Fix this input before installing')
       if (!valid) requestAnimationFrame(focusInvalidInput)
       return
     }
-    if (needsConfirmation(reviewed?.planSummary?.entries)) setFrozen({ step: 'confirming', stored })
-    else void write(reviewed)
+    if (!reviewed) write.send()
+    else if (needsConfirmation(reviewed.planSummary?.entries)) write.askToConfirm()
+    else editor.install(reviewed)
   }
 
   const discardEdits = () => {
-    unsaved.drop()
-    setDraft(undefined)
-    setError(undefined)
-    announce('Edits discarded')
+    editor.discard()
     focusHeading()
     if (!stored) go({ page: 'list' })
     else if (mode === 'plan' && !stored.suspended) go({ page: 'addon', name })
   }
 
+  return (
+    <>
+      {draft && notices.conflict ? <ConflictNotice draft={draft} /> : null}
+      {notices.planChanged ? <Notice kind="warn" live title="The plan has changed. Review it again." /> : null}
+      {write.error && !notices.conflict ? <ErrorNotice error={write.error} /> : null}
+      <PreviewError name={name} review={review} writeBlocker={state.writeBlocker} onSave={() => submit()} />
+      {stored ? <OperatorLagNotice doc={stored} /> : null}
+      <PlanAndForm name={name} mode={mode} editor={editor} />
+      {state.hasPlan ? (
+        <ActionBar
+          state={state}
+          stored={stored}
+          draft={draft}
+          own={editor.own}
+          busy={write.step !== 'editing'}
+          atomic={doc?.features?.includes('atomic') ? editor.atomic : undefined}
+          onAtomic={editor.setAtomic}
+          onInstall={() => submit(doc)}
+          onLoadLatest={write.loadLatest}
+          onCancel={draft ? discardEdits : () => go({ page: 'remove', name })}
+        />
+      ) : null}
+      {write.step === 'confirming' && doc ? (
+        <ConfirmationDialog doc={doc} verb={state.verb} onConfirm={() => editor.install(doc)} onClose={write.cancel} />
+      ) : null}
+    </>
+  )
+}
+
+function PlanAndForm({ name, mode, editor }: { name: string; mode: Mode; editor: EditorModel }) {
+  const { go } = useRouter()
+  const { draft, stored, review, own, state, write, unsaved, edit, keepSecrets } = editor
+  const { doc, current } = review
+  const { hasPlan, shown, notices } = state
+  // The last plan is dimmed if its replacement is slow.
+  const dimmed = useDelayedFlag(hasPlan && !current, 1) ? 'stale' : ''
+  const form = useFocusInView()
+  const singleColumn = useSingleColumn()
+
   const afterPendingDiscarded = () => {
-    if (draft || mode === 'values') void loadLatest()
+    if (draft || mode === 'values') write.loadLatest()
     else go({ page: 'addon', name })
   }
 
@@ -279,92 +178,63 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
   ) : null
 
   return (
-    <>
-      {draft && notices.conflict ? <ConflictNotice draft={draft} /> : null}
-      {notices.planChanged ? <Notice kind="warn" live title="The plan has changed. Review it again." /> : null}
-      {error && !notices.conflict ? <ErrorNotice error={error} /> : null}
-      <PreviewError name={name} review={review} writeBlocker={state.writeBlocker} onSave={() => submit()} />
-      {stored ? <OperatorLagNotice doc={stored} /> : null}
-      <div className="columns plan-layout">
-        <div className="plan-column">
-          <div className={`plan-alerts stack tight ${dimmed}`}>
-            {draft ? <KeepSecretsChoice draft={draft} disabled={state.locked} onChange={keepSecrets} /> : null}
-            {shown && state.showsAlerts ? <PlanAlerts doc={shown} /> : null}
-            {stored ? (
-              <StoredNotices
-                stored={stored}
-                notices={notices}
-                onAccept={setAccepted}
-                onDiscarded={afterPendingDiscarded}
-              />
-            ) : null}
-            {draft ? <InheritedNotes draft={draft} /> : null}
-            {draft ? <RollbackNotices draft={draft} notices={notices} /> : null}
-          </div>
-          {hasPlan ? (
-            <div {...planBody} aria-label="plan">
-              {shown ? (
-                <PlanLead doc={shown} diff={review.diff} onChange={state.canSuggest ? edit : undefined} />
-              ) : review.error ? (
-                <ChangeChart name={name} isNew={!doc} />
-              ) : (
-                <Loading />
-              )}
-              {singleColumn ? null : sections}
-            </div>
-          ) : (
-            <Notice title="No changes yet">
-              <p>Edit a value to preview its plan. {name} is not affected until you apply it.</p>
-            </Notice>
-          )}
-        </div>
-        <div className="plan-form stack" ref={form}>
-          {doc ? (
-            <Inputs
-              doc={doc}
+    <div className="columns plan-layout">
+      <div className="plan-column">
+        <div className={`plan-alerts stack tight ${dimmed}`}>
+          {draft ? <KeepSecretsChoice draft={draft} disabled={state.locked} onChange={keepSecrets} /> : null}
+          {shown && state.showsAlerts ? <PlanAlerts doc={shown} /> : null}
+          {stored ? (
+            <StoredNotices
               stored={stored}
-              draft={draft}
-              previewSecrets={review.secrets}
-              services={own.services}
-              stale={!current}
-              unsaved={unsaved}
-              disabled={state.locked}
-              onChange={edit}
+              notices={notices}
+              onAccept={write.accept}
+              onDiscarded={afterPendingDiscarded}
             />
           ) : null}
-          {stored && mode === 'values' && !state.locked ? (
-            <ImportValues unedited={{ name, base: stored, patch: {} }} />
-          ) : null}
+          {draft ? <InheritedNotes draft={draft} /> : null}
+          {draft ? <RollbackNotices draft={draft} notices={notices} /> : null}
         </div>
-        {singleColumn && sections ? (
-          <div {...planBody} aria-label="rest of the plan">
-            {sections}
+        {hasPlan ? (
+          <div {...planBody} aria-label="plan">
+            {shown ? (
+              <PlanLead doc={shown} diff={review.diff} onChange={state.canSuggest ? edit : undefined} />
+            ) : review.error ? (
+              <ChangeChart name={name} isNew={!doc} />
+            ) : (
+              <Loading />
+            )}
+            {singleColumn ? null : sections}
           </div>
+        ) : (
+          <Notice title="No changes yet">
+            <p>Edit a value to preview its plan. {name} is not affected until you apply it.</p>
+          </Notice>
+        )}
+      </div>
+      <div className="plan-form stack" ref={form}>
+        {doc ? (
+          <Inputs
+            doc={doc}
+            stored={stored}
+            draft={draft}
+            previewSecrets={review.secrets}
+            services={own.services}
+            stale={!current}
+            unsaved={unsaved}
+            disabled={state.locked}
+            onChange={edit}
+          />
+        ) : null}
+        {stored && mode === 'values' && !state.locked ? (
+          <ImportValues unedited={{ name, base: stored, patch: {} }} />
         ) : null}
       </div>
-      {hasPlan ? (
-        <ActionBar
-          state={state}
-          stored={stored}
-          draft={draft}
-          own={own}
-          busy={step !== 'editing'}
-          atomic={doc?.features?.includes('atomic') ? atomic : undefined}
-          onAtomic={setAtomic}
-          onInstall={() => submit(doc)}
-          onLoadLatest={() => void loadLatest()}
-          onCancel={draft ? discardEdits : () => go({ page: 'remove', name })}
-        />
+      {singleColumn && sections ? (
+        <div {...planBody} aria-label="rest of the plan">
+          {sections}
+        </div>
       ) : null}
-      {step === 'confirming' && doc ? (
-        <ConfirmationDialog
-          doc={doc}
-          verb={state.verb}
-          onConfirm={() => void write(doc)}
-          onClose={() => setFrozen(undefined)}
-        />
-      ) : null}
-    </>
+    </div>
   )
 }
 
