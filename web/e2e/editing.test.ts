@@ -65,6 +65,19 @@ test('keeps the form steady, and asks before it discards edits', async () => {
   await v.link(name).click()
   await v.button('Discard and leave').click()
   await waitVisible(v.heading(name))
+
+  await v.link('Edit values').or(v.button('Edit values')).click()
+  await (await v.input('mailHost')).fill('typed')
+  await v.enabledButton('Apply changes')
+  await v.page.evaluate(() => history.back())
+  await v.button('Keep editing').click()
+  expect([v.page.url(), await (await v.input('mailHost')).inputValue()]).toEqual([
+    `${testbed.url}/addon/${name}/values`,
+    'typed',
+  ])
+  await v.page.evaluate(() => history.back())
+  await v.button('Discard and leave').click()
+  await waitVisible(v.heading(name))
 })
 
 test('shows the chosen version again, and tabs through its plan in order on a phone', async () => {

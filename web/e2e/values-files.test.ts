@@ -72,18 +72,20 @@ test('the CLI refuses and accepts the files', async () => {
 })
 
 test('the page refuses and accepts the same files', async () => {
-  const v = await visit()
+  const v = await visit({ viewport: { width: 1280, height: 800 } })
   await v.signIn('admin', '/addon/mail/values')
   await v.unfold('Import a values file')
   for (const { file, refusal, change } of cases) {
     await paste(v, file)
     if (refusal) {
       await waitVisible(suggestion(v, refusal))
+      await v.expectInView(suggestion(v, refusal))
       await waitVisible(v.page.getByText('No changes yet'))
       continue
     }
     await v.enabledButton('Apply changes')
     expect(await v.page.getByRole('group', { name: 'plan', exact: true }).textContent(), file).toMatch(change ?? '')
+    await v.expectInView(v.page.getByRole('list', { name: 'from the document' }))
     await v.button('Discard edits').click()
   }
 

@@ -11,6 +11,7 @@ import {
   type AnchorHTMLAttributes,
   type MouseEvent,
   type ReactNode,
+  type RefObject,
 } from 'react'
 
 export const base = '/portal/settings/addons'
@@ -144,8 +145,12 @@ interface Router {
   setGuard: (guard: Guard | undefined) => void
 }
 
-/** Calls `proceed`, now or later, unless the user decides to stay. */
-type Guard = (to: Route, proceed: () => void) => void
+interface Guard {
+  /** Whether the user must be asked before going to a route. */
+  blocks: (to: Route) => boolean
+  /** Calls `proceed` unless the user decides to stay. */
+  ask: (proceed: () => void) => void
+}
 
 const Context = createContext<Router | undefined>(undefined)
 
@@ -156,6 +161,48 @@ let returned = false
 window.addEventListener('popstate', () => {
   returned = true
 })
+
+const currentEntry = () => ({ address: currentAddress(), state: window.history.state as unknown })
+
+/** The history entry of the page that is shown. When popstate fires, the browser has already left it. */
+let shownEntry = currentEntry()
+
+/** Adds fields to the state of the current history entry. */
+export function rememberInHistory(fields: object) {
+  window.history.replaceState({ ...(window.history.state as object | null), ...fields }, '')
+  shownEntry = currentEntry()
+}
+
+/**
+ * Lets a guard decide about Back and Forward. They cannot be canceled, so the shown entry is pushed again while the guard
+ * asks. The destination is then one step back.
+ */
+function useTraversalGuard(guard: RefObject<Guard | undefined>) {
+  // A layout effect, so that this listener runs before the one that renders the destination.
+  useLayoutEffect(() => {
+    let confirmed = false
+    const track = () => {
+      shownEntry = currentEntry()
+    }
+    const onPopState = () => {
+      const blocked = !confirmed && guard.current?.blocks(routeOf(window.location.pathname))
+      confirmed = false
+      if (!blocked) return track()
+      window.history.pushState(shownEntry.state, '', shownEntry.address)
+      guard.current?.ask(() => {
+        confirmed = true
+        window.history.back()
+      })
+    }
+    track()
+    window.addEventListener('popstate', onPopState)
+    window.addEventListener(navigateEvent, track)
+    return () => {
+      window.removeEventListener('popstate', onPopState)
+      window.removeEventListener(navigateEvent, track)
+    }
+  }, [guard])
+}
 
 /** The previous route, if known. */
 export function previousRoute(): Route | undefined {
@@ -186,12 +233,13 @@ export function RouterProvider({ children }: { children: ReactNode }) {
     window.dispatchEvent(new Event(navigateEvent))
   }, [])
   const guard = useRef<Guard>(undefined)
+  useTraversalGuard(guard)
   const setGuard = useCallback((next: Guard | undefined) => {
     guard.current = next
   }, [])
   const leave = useCallback(
     (to: Route, options?: NavigateOptions) => {
-      if (guard.current) guard.current(to, () => go(to, options))
+      if (guard.current?.blocks(to)) guard.current.ask(() => go(to, options))
       else go(to, options)
     },
     [go],
@@ -215,7 +263,7 @@ export function useIsCurrentPage(): () => boolean {
   return useCallback(() => window.location.pathname === at, [at])
 }
 
-/** Lets `guard` decide about links while the component is mounted. Only one component may have a guard. */
+/** Lets `guard` decide about links, Back and Forward while the component is mounted. Only one component may have a guard. */
 export function useLeaveGuard(guard: Guard) {
   const { setGuard } = useRouter()
   useLayoutEffect(() => {
@@ -248,7 +296,7 @@ export function Link({ to, back, onClick, children, ...rest }: LinkProps) {
 }
 
 /** Sets the document title, and focuses the heading when `key` changes. */
-export function usePage(title: string, heading: React.RefObject<HTMLElement | null>, key: string) {
+export function usePage(title: string, heading: RefObject<HTMLElement | null>, key: string) {
   useEffect(() => {
     document.title = title
   }, [title])

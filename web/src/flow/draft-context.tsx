@@ -9,7 +9,7 @@ import {
   type ReactNode,
   type SetStateAction,
 } from 'react'
-import { pathOf, useLeaveGuard, useRouter, type Route } from '../router'
+import { pathOf, rememberInHistory, useLeaveGuard, useRouter, type Route } from '../router'
 import type { Draft } from './draft'
 import { Button, Dialog, useEvent } from '../ui'
 
@@ -20,7 +20,7 @@ const DraftContext = createContext<[Draft | undefined, Dispatch<SetStateAction<D
 
 export const useDraft = () => useContext(DraftContext)
 
-/** While typing, a field has text that is not in the draft. While writing, the draft is being stored. */
+/** While typing, the page has input that is not in the draft. While writing, the draft is being stored. */
 type Activity = 'idle' | 'typing' | 'writing'
 
 const ActivityContext = createContext<(activity: Activity) => void>(() => undefined)
@@ -36,7 +36,7 @@ export function useEditorActivity(activity: Activity) {
 
 /**
  * Holds the draft while the user works on it. Any other page drops it, so it cannot end up in a later change. A link to
- * such a page asks first.
+ * such a page asks first, as do Back and Forward.
  */
 export function DraftProvider({ children }: { children: ReactNode }) {
   const { route } = useRouter()
@@ -51,10 +51,9 @@ export function DraftProvider({ children }: { children: ReactNode }) {
     if (draft && !continues(draft, route)) setDraft(undefined)
   }
   useUnloadWarning(draft !== undefined || activity === 'typing')
-  useLeaveGuard((to, proceed) => {
-    const stays = pathOf(to) === pathOf(route)
-    if (!stays && losesEdits(draft, activity, to)) setLeaving({ proceed })
-    else proceed()
+  useLeaveGuard({
+    blocks: (to) => pathOf(to) !== pathOf(route) && losesEdits(draft, activity, to),
+    ask: (proceed) => setLeaving({ proceed }),
   })
   return (
     <DraftContext value={state}>
@@ -83,8 +82,8 @@ function LeaveDialog({ onLeave, onStay }: { onLeave: () => void; onStay: () => v
 
 function losesEdits(draft: Draft | undefined, activity: Activity, to: Route): boolean {
   if (activity === 'writing') return false // the write continues in the background
-  if (draft && continues(draft, to)) return false
-  return activity === 'typing' || draft?.edited === true
+  if (activity === 'typing') return true
+  return draft?.edited === true && !continues(draft, to)
 }
 
 function continues(draft: Draft, route: Route): boolean {
@@ -109,8 +108,7 @@ export function useReloadableDraft(name: string, missing: boolean) {
     if (!draft || draft.base) return
     const { chart = '', version, digest } = draft.patch
     const start: Draft = { name, base: undefined, patch: { chart, version, digest }, catalog: draft.catalog }
-    if (!/[?#]/.test(chart + (draft.catalog?.repo ?? '')))
-      window.history.replaceState({ ...(window.history.state as object | null), draft: start }, '')
+    if (!/[?#]/.test(chart + (draft.catalog?.repo ?? ''))) rememberInHistory({ draft: start })
   }, [draft, name])
 }
 

@@ -1,6 +1,6 @@
-import { useCallback, useEffect, useLayoutEffect, useState, useSyncExternalStore } from 'react'
+import { useCallback, useEffect, useLayoutEffect, useState } from 'react'
 import type { AddonChart, Change } from '../api/types'
-import { UnsavedTracker } from '../form/unsaved'
+import { useUnsaved } from '../form/unsaved'
 import { useServices } from '../services'
 import { useAnnounce } from '../ui'
 import { boundService } from './binding'
@@ -21,8 +21,7 @@ export function useEditor(options: WriteOptions) {
   const { appsDomain } = useServices()
   const announce = useAnnounce()
   const [draft, setDraft] = useDraft()
-  const [unsaved] = useState(() => new UnsavedTracker())
-  const typing = useSyncExternalStore(unsaved.subscribe, unsaved.getSnapshot)
+  const { unsaved, typing } = useUnsaved()
   const [atomic, setAtomic] = useState(false)
   const write = useWrite(options)
   const { stored, step, accepted, mismatch, clearMismatch } = write

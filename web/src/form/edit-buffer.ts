@@ -88,8 +88,20 @@ export class EditBuffer {
 
   /** Updates the base values and drops saved edits, except in the focused field. */
   rebase(base: EditContext) {
+    if (this.base) this.dropReplaced(this.base.values, base.values)
     this.base = base
     this.pruneSaved()
+  }
+
+  /** Drops the invalid text of a field whose value has been set in another way, such as by an import. */
+  private dropReplaced(before: Values, after: Values) {
+    const isReplaced = (id: string, { keys, result }: Edit) =>
+      'problem' in result &&
+      id !== this.focusedId &&
+      id !== extraValuesId &&
+      !deepEqual(getIn(before, keys), getIn(after, keys))
+    const left = [...this.edits].filter(([id, edit]) => !isReplaced(id, edit))
+    if (left.length < this.edits.size) this.set(new Map(left))
   }
 
   private pruneSaved() {

@@ -1,3 +1,5 @@
+import { useState, useSyncExternalStore } from 'react'
+
 export interface Editor {
   /** Passes on the valid edits and keeps the invalid ones. Returns whether all were valid. */
   send: () => boolean
@@ -18,6 +20,8 @@ export class UnsavedTracker {
   }
 
   getSnapshot = (): boolean => this.dirty.size > 0
+
+  isDirty = (id: string): boolean => this.dirty.has(id)
 
   /** Returns a function that unregisters the editor. */
   register(id: string, editor: Editor): () => void {
@@ -40,4 +44,11 @@ export class UnsavedTracker {
   drop = () => {
     for (const e of this.editors.values()) e.drop()
   }
+}
+
+/** Returns a page's tracker, and whether it has any text. */
+export function useUnsaved() {
+  const [unsaved] = useState(() => new UnsavedTracker())
+  const typing = useSyncExternalStore(unsaved.subscribe, unsaved.getSnapshot)
+  return { unsaved, typing }
 }

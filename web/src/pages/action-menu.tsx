@@ -6,6 +6,23 @@ import type { Action } from './lifecycle'
 /** Approximate height of a menu item, in pixels. */
 const entryHeight = 44
 
+/** Returns the item to which a key moves the focus. The arrow keys wrap around. */
+function itemForKey(items: HTMLElement[], key: string): HTMLElement | undefined {
+  const focused = items.findIndex((item) => item === document.activeElement)
+  switch (key) {
+    case 'ArrowDown':
+      return items[(focused + 1) % items.length]
+    case 'ArrowUp':
+      return items.at(Math.max(focused, 0) - 1)
+    case 'Home':
+      return items[0]
+    case 'End':
+      return items.at(-1)
+    default:
+      return undefined
+  }
+}
+
 /** The menu renders only while open, because 500 rows would otherwise need 3,000 links. */
 export function ActionMenu({ name, entries, inRow }: { name: string; entries: Action[]; inRow?: boolean }) {
   const [open, setOpen] = useState<'up' | 'down' | undefined>()
@@ -23,7 +40,12 @@ export function ActionMenu({ name, entries, inRow }: { name: string; entries: Ac
   useEvent(whileOpen, 'pointerdown', closeIfOutside)
   useEvent(whileOpen, 'focusin', closeIfOutside)
   useEvent(whileOpen, 'keydown', (e) => {
-    if (e instanceof KeyboardEvent && e.key === 'Escape') close()
+    if (!(e instanceof KeyboardEvent)) return
+    if (e.key === 'Escape') return close()
+    const next = itemForKey([...(box.current?.querySelectorAll<HTMLElement>('.menu :is(a, button)') ?? [])], e.key)
+    if (!next) return
+    e.preventDefault()
+    next.focus()
   })
   // Open upwards if there is no room below.
   const press = () => {

@@ -2,7 +2,7 @@ import { fireEvent, screen, waitFor } from '@testing-library/react'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { fakeClock } from '../testing/clock'
 import { FakeServer, json, problem } from '../testing/fake-server'
-import { click, waitForPage, allPageText, visit } from '../testing/visit'
+import { click, fill, waitForPage, allPageText, visit } from '../testing/visit'
 
 const secret = 'postgres://example:canary-93@db/x'
 
@@ -145,8 +145,8 @@ describe('adding a chart', () => {
 describe('pasting a document', () => {
   const paste = (doc: unknown) => {
     const area = screen.getByLabelText<HTMLTextAreaElement>('Document')
-    area.value = typeof doc === 'string' ? doc : JSON.stringify(doc)
     fireEvent.paste(area)
+    fireEvent.change(area, { target: { value: typeof doc === 'string' ? doc : JSON.stringify(doc) } })
     return area
   }
 
@@ -256,6 +256,50 @@ spec:
     await waitFor(() => expect(area.getAttribute('aria-invalid')).toBe('true'))
     expect(document.getElementById(`${area.id}-error`)?.textContent).toContain('line 1, column 11')
     expect(area.value).toBe('{"chart": oops')
+  })
+
+  it('merges with the values that were entered on the plan', async () => {
+    await open()
+    type('Chart', `${created.chart}:1.2.0`)
+    plan()
+    await fill('YAML or JSON', 'greeting: hello')
+    await waitFor(() => expect(instance.previews().at(-1)?.create?.values).toEqual({ greeting: 'hello' }))
+    window.history.back()
+    await waitForPage('Add an addon')
+    paste({ replicas: 2 })
+    plan()
+    expect(await install()).toEqual({ ...created, values: { greeting: 'hello', replicas: 2 } })
+  })
+
+  it('is offered on a new addon’s plan', async () => {
+    await open()
+    type('Chart', `${created.chart}:1.2.0`)
+    plan()
+    await screen.findByText('Import a values file')
+    paste({ replicas: 2 })
+    await screen.findByRole('list', { name: 'from the document' })
+    expect(await install()).toEqual({ ...created, values: { replicas: 2 } })
+  })
+
+  it('asks before an imported document is replaced or left', async () => {
+    await open()
+    paste({ first: 1 })
+    fireEvent.click(screen.getByRole('link', { name: 'Services' }))
+    await click('Keep editing')
+    paste({ second: 2 })
+    const imported = screen.getByRole('list', { name: 'from the document' })
+    expect(imported.textContent).toBe('Values: first')
+    await click('Replace')
+    expect(imported.textContent).toBe('Values: second')
+  })
+
+  it('opens no plan while the box has text that was not imported', async () => {
+    await open()
+    type('Chart', `${created.chart}:1.2.0`)
+    await fill('Document', 'replicas: 2')
+    plan()
+    await screen.findByText('Import this document, or delete its text')
+    expect(instance.previews()).toEqual([])
   })
 
   it('can discard imported values', async () => {

@@ -1,10 +1,11 @@
 import { useCallback, useEffect, useRef, useState, type SyntheticEvent } from 'react'
 import type { Availability } from '../api/types'
 import { carriedOver } from '../flow/draft'
-import { useDraft } from '../flow/draft-context'
+import { useDraft, useEditorActivity } from '../flow/draft-context'
 import { defaultName, validateDigest, validateName, parseReference } from '../flow/reference'
 import type { Pasted } from '../form/pasted'
-import { Button, Card, TextInput } from '../ui'
+import { useUnsaved } from '../form/unsaved'
+import { Button, Card, Dialog, TextInput } from '../ui'
 import { AddressForm } from './address'
 import { CatalogSearch } from './catalog/search'
 import { PageHeader, backToList, UnavailableNotice } from './common'
@@ -17,13 +18,17 @@ type FieldErrors = Partial<Record<'ref' | 'version' | 'digest' | 'name', string>
 export default function AddPage({ availability }: { availability: Availability | undefined }) {
   const [previous] = useDraft()
   const draft = previous?.catalog ? undefined : previous
-  const { review, notices, disabledReason, clearNotices } = useNewAddon()
+  const { review, notices, disabledReason, clearNotices, isRefused } = useNewAddon()
   const [ref, setRef] = useState(draft?.patch.chart ?? '')
   const [version, setVersion] = useState(draft?.patch.version ?? '')
   const [digest, setDigest] = useState(draft?.patch.digest ?? '')
   const [name, setName] = useState(draft && draft.name !== defaultName(ref) ? draft.name : '')
   const [invalid, setInvalid] = useState<FieldErrors>({})
   const [pasted, setPasted] = useState<Pasted>()
+  /** Imports a document that waits for the user's consent to replace earlier inputs. */
+  const [replace, setReplace] = useState<{ proceed: () => void }>()
+  const { unsaved, typing } = useUnsaved()
+  useEditorActivity(typing || pasted ? 'typing' : 'idle')
   const [unfolded, setUnfolded] = useState(false)
   const unfold = useCallback(() => setUnfolded(true), [])
   const form = useRef<HTMLFormElement>(null)
@@ -48,12 +53,24 @@ export default function AddPage({ availability }: { availability: Availability |
     document.getElementById('add-ref')?.focus()
   }
 
+  const receive = (p: Pasted, clear: () => void) => {
+    const proceed = () => {
+      setReplace(undefined)
+      clear()
+      importDocument(p)
+    }
+    const replacesDocument = pasted !== undefined && !isRefused
+    const replacesChart = draft?.edited === true && p.ref !== undefined && p.ref !== draft.patch.chart
+    if (replacesDocument || replacesChart) setReplace({ proceed })
+    else proceed()
+  }
+
   // Focus the first invalid field.
   useEffect(() => form.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus(), [invalid])
 
   const submit = (e: SyntheticEvent) => {
     e.preventDefault()
-    if (disabledReason || unavailable) return
+    if (disabledReason || unavailable || !unsaved.send()) return
     const found: FieldErrors = { digest: validateDigest(digest) }
     const source = parseReference(ref, version)
     if ('invalid' in source) found[source.field] = source.invalid
@@ -154,12 +171,29 @@ export default function AddPage({ availability }: { availability: Availability |
           >
             <summary>Other ways to add an addon</summary>
             <div className="stack">
-              <Paste onImport={importDocument} />
+              <Paste unsaved={unsaved} onImport={receive} />
               <AddressForm />
             </div>
           </details>
         </div>
       </div>
+      {replace ? <ReplaceDialog onReplace={replace.proceed} onClose={() => setReplace(undefined)} /> : null}
     </>
+  )
+}
+
+function ReplaceDialog({ onReplace, onClose }: { onReplace: () => void; onClose: () => void }) {
+  return (
+    <Dialog
+      title="Replace your earlier values?"
+      onClose={onClose}
+      actions={
+        <Button variant="danger" onClick={onReplace}>
+          Replace
+        </Button>
+      }
+    >
+      <p>This document replaces the one that you imported before, and the values that you entered for another chart.</p>
+    </Dialog>
   )
 }

@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { useState, type SyntheticEvent } from 'react'
 import type { AddonChart } from '../api/types'
 import { Button, Dialog, TextInput } from '../ui'
 import { AlertTitles, EffectAlerts } from './effects'
@@ -16,6 +16,10 @@ export function ConfirmationDialog({ doc, verb, onConfirm, onClose }: Props) {
   const [typed, setTyped] = useState('')
   const deletesData = doc.planSummary?.rows?.some((row) => row.deletesData) ?? false
   const needsName = deletesData && typed.trim() !== doc.name
+  const submit = (e: SyntheticEvent) => {
+    e.preventDefault()
+    if (!needsName) onConfirm()
+  }
   return (
     <Dialog
       title={`Confirm the plan for ${doc.name}`}
@@ -34,11 +38,13 @@ export function ConfirmationDialog({ doc, verb, onConfirm, onClose }: Props) {
       <EffectAlerts effects={doc.planSummary?.entries} name={doc.name} />
       <KeptDataNotice doc={doc} />
       {deletesData ? (
-        <TextInput
-          label={`This permanently deletes data. Type "${doc.name}" to confirm`}
-          value={typed}
-          onChange={(e) => setTyped(e.target.value)}
-        />
+        <form onSubmit={submit}>
+          <TextInput
+            label={`This permanently deletes data. Type "${doc.name}" to confirm`}
+            value={typed}
+            onChange={(e) => setTyped(e.target.value)}
+          />
+        </form>
       ) : null}
     </Dialog>
   )

@@ -319,7 +319,7 @@ describe('plan', () => {
     expect(alert.textContent).toContain('Look at it again')
   })
 
-  it('asks for the name if the plan deletes a PVC', async () => {
+  it.each(['the button', 'Enter'])('asks for the name if the plan deletes a PVC, with %s', async (control) => {
     const message = 'PersistentVolumeClaim/data is deleted with its data'
     instance.summary = {
       entries: [{ kind: 'data', place: 'alert', alert: 'Data at risk', confirm: true, message }],
@@ -338,7 +338,14 @@ describe('plan', () => {
     confirm('exampel')
     expect(screen.getByRole('dialog')).toBeTruthy()
     expect(instance.writes()).toEqual([])
-    confirm('example')
+    const field = screen.getByLabelText(/^This permanently deletes data/)
+    fireEvent.submit(field)
+    expect(instance.writes()).toEqual([])
+    if (control === 'the button') confirm('example')
+    else {
+      fireEvent.change(field, { target: { value: 'example' } })
+      fireEvent.submit(field)
+    }
     await waitForPage('example')
     expect(instance.get('example').suspended).toBe(false)
   })
@@ -494,6 +501,17 @@ describe('editing', () => {
     expect(order).toEqual(matches ? parts : ['What changes', 'Workloads', 'Inputs'])
   })
 
+  it('shows the objects of a rollback or a stored change before the form in a single column', async () => {
+    const media = vi
+      .spyOn(window, 'matchMedia')
+      .mockReturnValue(Object.assign(window.matchMedia(''), { matches: true }))
+    onTestFinished(() => media.mockRestore())
+    planned({ ...clean, chart: { ...clean.chart, version: instance.get('example').lastAppliedChart?.version } })
+    visit(instance, { page: 'plan', name: 'example' })
+    const objects = await screen.findByRole('list', { name: 'Objects that change' })
+    expect(objects.compareDocumentPosition(screen.getByText('Inputs'))).toBe(Node.DOCUMENT_POSITION_FOLLOWING)
+  })
+
   it('ignores the preview of an earlier edit', async () => {
     const [first, second] = [hold('POST /addon-previews'), hold('POST /addon-previews')]
     await editReplicas('2')
@@ -647,7 +665,34 @@ describe('a pasted document', () => {
     instance.pasted = { values: { wroker: 1 }, problems: [problem] }
     await importDocument('wroker: 1')
     await screen.findByText(/the chart has no key wroker/)
+    expect(screen.getByLabelText<HTMLTextAreaElement>('Document').value).toBe('wroker: 1')
     expect(screen.queryByRole('button', { name: 'Discard edits' })).toBeNull()
+  })
+
+  it('reports that it changes nothing, and leaves nothing to import', async () => {
+    instance.put('example', { values: three })
+    await importDocument('worker: {replicas: 3}')
+    await screen.findByText(/^Nothing changed/)
+    await expect(screen.findByRole('button', { name: 'Import', description: /no document/ })).resolves.toBeTruthy()
+  })
+
+  it('keeps an edit that is made during its check', async () => {
+    const release = hold('POST /addon-previews')
+    await importDocument('worker: {replicas: 1, level: debug}')
+    enter('Replicas', '3')
+    await ready()
+    release()
+    await screen.findByRole('list', { name: 'from the document' })
+    await confirm()
+    expect(instance.get('example').values).toEqual({ worker: { replicas: 3, level: 'debug' } })
+  })
+
+  it('replaces the invalid text of a field that it sets', async () => {
+    await editReplicas('x')
+    fireEvent.change(screen.getByLabelText('Document'), { target: { value: 'worker: {replicas: 3}' } })
+    await click('Import')
+    await screen.findByRole('list', { name: 'from the document' })
+    expect(screen.getByLabelText<HTMLInputElement>('Replicas').value).toBe('3')
   })
 
   it('sends a suspected secret as a plain value only on request', async () => {
@@ -676,6 +721,17 @@ describe('a write whose responses are lost', () => {
     await apply()
     await act(() => vi.advanceTimersByTimeAsync(5000))
   }
+
+  it('is reported once while offline', async () => {
+    await editReplicas()
+    await ready()
+    for (const method of ['GET', 'PATCH'])
+      instance.always(method, () => Promise.reject(new TypeError('Failed to fetch')))
+    fireEvent.click(install())
+    await screen.findByText('The server did not respond')
+    await ready()
+    expect(screen.getAllByText('The server did not respond')).toHaveLength(1)
+  })
 
   it('can be installed if it was saved', async () => {
     await applyWithoutResponse((request) => instance.handle(request))

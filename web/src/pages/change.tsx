@@ -1,9 +1,11 @@
 import { useLayoutEffect, useState } from 'react'
+import type { ApiError } from '../api/problem'
 import type { AddonChart } from '../api/types'
 import { originOf, type Draft } from '../flow/draft'
 import { useDraft, useReloadableDraft } from '../flow/draft-context'
 import { useEditor, type EditorModel } from '../flow/editor'
 import { useFocusInView } from '../flow/focus-in-view'
+import { chartFailed } from '../flow/plan-errors'
 import { versionChange } from '../flow/plan-rows'
 import { useAddon, useDelayedFlag } from '../flow/watch'
 import { focusHeading, useRouter } from '../router'
@@ -55,7 +57,7 @@ export default function ChangePage({ name, mode }: { name: string; mode: Mode })
       />
       {error && !gone ? <ErrorNotice error={error} onRetry={refresh} /> : null}
       {doc || isNew ? (
-        <Editor name={name} mode={mode} live={doc} reload={reload} onVersions={setVersions} />
+        <Editor name={name} mode={mode} live={doc} reload={reload} loadError={error} onVersions={setVersions} />
       ) : gone ? (
         <Notice kind="warn" live title={`Addon ${name} not found`}>
           <p className="soft">It was removed, or it was previewed but never installed.</p>
@@ -88,11 +90,13 @@ interface EditorProps {
   mode: Mode
   live: AddonChart | undefined
   reload: () => Promise<void>
+  /** The error that the page already shows. */
+  loadError: ApiError | undefined
   /** Receives the plan's change of version, for the heading. */
   onVersions: (versions: string | undefined) => void
 }
 
-function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
+function Editor({ name, mode, live, reload, loadError, onVersions }: EditorProps) {
   const { go } = useRouter()
   const announce = useAnnounce()
   const editor = useEditor({ name, live, reload, opensPlan: mode === 'plan' })
@@ -101,6 +105,8 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
   const { notices } = state
   const versions = state.shown && versionChange(state.shown)
   useLayoutEffect(() => onVersions(versions), [onVersions, versions])
+
+  const isErrorExplained = notices.conflict || write.error?.message === loadError?.message
 
   const submit = (reviewed?: AddonChart) => {
     // Text that is still being typed, or is invalid, is not part of the plan.
@@ -126,7 +132,7 @@ function Editor({ name, mode, live, reload, onVersions }: EditorProps) {
     <>
       {draft && notices.conflict ? <ConflictNotice draft={draft} /> : null}
       {notices.planChanged ? <Notice kind="warn" live title="The plan has changed. Review it again." /> : null}
-      {write.error && !notices.conflict ? <ErrorNotice error={write.error} /> : null}
+      {write.error && !isErrorExplained ? <ErrorNotice error={write.error} /> : null}
       <PreviewError name={name} review={review} writeBlocker={state.writeBlocker} onSave={() => submit()} />
       {stored ? <OperatorLagNotice doc={stored} /> : null}
       <PlanAndForm name={name} mode={mode} editor={editor} />
@@ -161,6 +167,12 @@ function PlanAndForm({ name, mode, editor }: { name: string; mode: Mode; editor:
   const form = useFocusInView()
   const singleColumn = useSingleColumn()
 
+  const isFirstInstall = doc?.plan !== undefined && !doc.lastAppliedChart && !chartFailed(doc)
+  const offersImport = isFirstInstall || (stored !== undefined && mode === 'values')
+  // On a phone, the lead precedes the form. The objects of an edit follow it, because they change with every field.
+  const reviewsChange = mode === 'plan' && stored?.lastAppliedChart !== undefined
+  const objectsLead = reviewsChange || (shown !== undefined && versionChange(shown) !== undefined)
+
   const afterPendingDiscarded = () => {
     if (draft || mode === 'values') write.loadLatest()
     else go({ page: 'addon', name })
@@ -172,7 +184,7 @@ function PlanAndForm({ name, mode, editor }: { name: string; mode: Mode; editor:
     role: 'group',
   }
   const sections = shown ? (
-    <PlanSections doc={shown} diff={review.diff}>
+    <PlanSections doc={shown} diff={review.diff} objectsLead={objectsLead}>
       <ServicePlans own={own} />
     </PlanSections>
   ) : null
@@ -197,7 +209,12 @@ function PlanAndForm({ name, mode, editor }: { name: string; mode: Mode; editor:
         {hasPlan ? (
           <div {...planBody} aria-label="plan">
             {shown ? (
-              <PlanLead doc={shown} diff={review.diff} onChange={state.canSuggest ? edit : undefined} />
+              <PlanLead
+                doc={shown}
+                diff={review.diff}
+                objectsLead={objectsLead}
+                onChange={state.canSuggest ? edit : undefined}
+              />
             ) : review.error ? (
               <ChangeChart name={name} isNew={!doc} />
             ) : (
@@ -225,8 +242,8 @@ function PlanAndForm({ name, mode, editor }: { name: string; mode: Mode; editor:
             onChange={edit}
           />
         ) : null}
-        {stored && mode === 'values' && !state.locked ? (
-          <ImportValues unedited={{ name, base: stored, patch: {} }} />
+        {offersImport ? (
+          <ImportValues unedited={{ name, base: stored, patch: {} }} unsaved={unsaved} locked={state.locked} />
         ) : null}
       </div>
       {singleColumn && sections ? (

@@ -1,32 +1,51 @@
-import { useState } from 'react'
+import { useLayoutEffect, useRef, useState } from 'react'
+import { deepEqual } from '../api/json'
 import { useAction } from '../flow/action'
 import type { Draft } from '../flow/draft'
 import { useDraft } from '../flow/draft-context'
 import { checkPasted, type Imported, type Refusal } from '../flow/pasted-check'
-import { withPasted } from '../flow/pasted-import'
+import { withPasted, withPastedSince } from '../flow/pasted-import'
 import type { Pasted } from '../form/pasted'
+import type { UnsavedTracker } from '../form/unsaved'
 import { useServices } from '../services'
+import { Notice } from '../ui'
 import { ErrorNotice } from './common'
 import { ImportSummary, Paste } from './paste'
 import { PastedProblems } from './pasted-problems'
 
-/** Merges a document into the draft. `unedited` is the draft to start from if there is none. */
-export function ImportValues({ unedited }: { unedited: Draft }) {
-  const { api } = useServices()
-  const { run, error } = useAction()
-  const [draft, setDraft] = useDraft()
-  const [refused, setRefused] = useState<{ pasted: Pasted; refusal: Refusal }>()
-  const [imported, setImported] = useState<Imported>()
-  if (imported && !draft) setImported(undefined) // the edits were discarded
+type Outcome =
+  | { type: 'refused'; refusal: Refusal; allowPlain: () => void }
+  | { type: 'imported'; document: Imported }
+  | { type: 'unchanged' }
 
-  const importDocument = (pasted: Pasted, allowPlainSecrets = false) => {
-    const start = draft ?? unedited
-    setImported(undefined)
-    setRefused(undefined)
+interface Props {
+  /** The draft to start from if there is none. */
+  unedited: Draft
+  unsaved: UnsavedTracker
+  locked: boolean
+}
+
+/** Merges a document into the draft. A refused one stays in its box, where it can be corrected. */
+export function ImportValues({ unedited, unsaved, locked }: Props) {
+  const { api } = useServices()
+  const { run, error, disabledReason } = useAction()
+  const [draft, setDraft] = useDraft()
+  const [outcome, setOutcome] = useState<Outcome>()
+  if (outcome?.type === 'imported' && !draft) setOutcome(undefined) // the edits were discarded
+  const result = useScrollToResult(outcome ?? error)
+
+  const importDocument = (start: Draft, pasted: Pasted, clear: () => void, allowPlainSecrets = false) => {
+    setOutcome(undefined)
     run(checkPasted(api, start, pasted, allowPlainSecrets), (checked) => {
-      if ('problems' in checked) return setRefused({ pasted, refusal: checked })
-      setDraft(withPasted(start, checked))
-      setImported(checked)
+      if ('problems' in checked) {
+        const allowPlain = () => importDocument(start, pasted, clear, true)
+        return setOutcome({ type: 'refused', refusal: checked, allowPlain })
+      }
+      clear()
+      const changesNothing = deepEqual(withPasted(start, checked)?.patch ?? {}, start.patch)
+      if (changesNothing) return setOutcome({ type: 'unchanged' })
+      setDraft((now) => withPastedSince(start, now ?? unedited, checked))
+      setOutcome({ type: 'imported', document: checked })
     })
   }
 
@@ -34,17 +53,39 @@ export function ImportValues({ unedited }: { unedited: Draft }) {
     <details className="other-ways">
       <summary>Import a values file</summary>
       <div className="stack">
-        <Paste onImport={importDocument} />
-        {error ? <ErrorNotice error={error} /> : null}
-        {refused ? (
-          <PastedProblems refusal={refused.refusal} onAllowPlain={() => importDocument(refused.pasted, true)} />
-        ) : null}
-        {imported ? (
-          <ImportSummary pasted={imported} moved={imported.moved}>
-            {imported.ref ? <p className="small soft">The chart and its version are not imported.</p> : null}
-          </ImportSummary>
+        <Paste
+          unsaved={unsaved}
+          disabledReason={locked ? 'The form cannot be edited now' : disabledReason}
+          onImport={(pasted, clear) => importDocument(draft ?? unedited, pasted, clear)}
+        />
+        {outcome || error ? (
+          <div ref={result}>
+            {error ? <ErrorNotice error={error} /> : null}
+            {outcome ? <OutcomeNotice outcome={outcome} /> : null}
+          </div>
         ) : null}
       </div>
     </details>
   )
+}
+
+function OutcomeNotice({ outcome }: { outcome: Outcome }) {
+  if (outcome.type === 'refused') return <PastedProblems refusal={outcome.refusal} onAllowPlain={outcome.allowPlain} />
+  if (outcome.type === 'unchanged') return <Notice live title="Nothing changed: the form already has these values" />
+  const { document } = outcome
+  return (
+    <ImportSummary pasted={document} moved={document.moved}>
+      {document.ref ? <p className="small soft">The chart and its version are not imported.</p> : null}
+    </ImportSummary>
+  )
+}
+
+/** Returns a ref for an element that scrolls into view with each result, unless the user has moved on to the form. */
+function useScrollToResult(result: unknown) {
+  const element = useRef<HTMLDivElement>(null)
+  useLayoutEffect(() => {
+    const editsForm = document.activeElement?.closest('.form')
+    if (result && !editsForm) element.current?.scrollIntoView({ block: 'nearest' })
+  }, [result])
+  return element
 }

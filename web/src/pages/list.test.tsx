@@ -471,6 +471,18 @@ describe('row actions', () => {
     expect(document.querySelector('.menu')?.className).toBe('menu')
   })
 
+  it('move with the arrow keys', async () => {
+    instance.put('runs')
+    visit(instance, { page: 'list' })
+    await actions('runs')
+    const items = [...document.querySelectorAll('.menu a, .menu button')]
+    const reached = ['ArrowDown', 'ArrowDown', 'Home', 'ArrowUp', 'ArrowDown'].map((key) => {
+      fireEvent.keyDown(document, { key })
+      return items.findIndex((item) => item === document.activeElement)
+    })
+    expect(reached).toEqual([0, 1, 0, items.length - 1, 0])
+  })
+
   it('close on Escape and restore focus', async () => {
     instance.put('runs')
     visit(instance, { page: 'list' })

@@ -77,5 +77,5 @@ export function useNewAddon() {
       ) : null}
     </Notice>
   ) : null
-  return { review, notices, disabledReason, clearNotices }
+  return { review, notices, disabledReason, clearNotices, isRefused: refused !== undefined }
 }

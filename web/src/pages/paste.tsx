@@ -1,40 +1,90 @@
-import { useState, type ReactNode } from 'react'
+import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from 'react'
 import type { Values } from '../api/types'
 import { parsePasted, type Pasted } from '../form/pasted'
+import type { UnsavedTracker } from '../form/unsaved'
 import { focusHeading } from '../router'
 import { Button, Card, Notice, TextArea } from '../ui'
+import { revealAndFocus } from './plan-alerts'
 
 const areaId = 'add-paste'
 
-/** Imports a chart reference and values from YAML or JSON. The text is then cleared, since it may contain secrets. */
-export function Paste({ onImport }: { onImport: (pasted: Pasted) => void }) {
-  const [problem, setProblem] = useState('')
+interface PasteProps {
+  /** Tracks the text until it is imported. */
+  unsaved: UnsavedTracker
+  disabledReason?: string | undefined
+  /** Call `clear` once the document is accepted, since its text may contain secrets. */
+  onImport: (pasted: Pasted, clear: () => void) => void
+}
 
-  const read = () => {
-    const area = document.getElementById(areaId)
-    if (!(area instanceof HTMLTextAreaElement)) return
-    const pasted = parsePasted(area.value)
+/** Reads a chart reference and values from YAML or JSON. A paste into the empty box is imported at once. */
+export function Paste({ unsaved, disabledReason, onImport }: PasteProps) {
+  const [text, setText] = useState('')
+  const [problem, setProblem] = useState('')
+  const importsNextText = useRef(false)
+  const isEmpty = text.trim() === ''
+
+  useLayoutEffect(() => unsaved.setDirty(areaId, !isEmpty), [unsaved, isEmpty])
+  useEffect(() => {
+    const send = () => {
+      if (unsaved.isDirty(areaId)) {
+        setProblem('Import this document, or delete its text')
+        focusArea()
+      }
+      return !unsaved.isDirty(areaId)
+    }
+    const drop = () => {
+      setText('')
+      setProblem('')
+    }
+    return unsaved.register(areaId, { send, drop })
+  }, [unsaved])
+
+  const read = (source: string) => {
+    const pasted = parsePasted(source)
     if ('problem' in pasted) {
       setProblem(pasted.problem)
-      area.focus()
+      focusArea()
       return
     }
-    area.value = ''
     setProblem('')
-    onImport(pasted)
+    onImport(pasted, () => {
+      setText((now) => (now === source ? '' : now))
+      setProblem('')
+    })
+  }
+
+  const change = (next: string) => {
+    setText(next)
+    setProblem('')
+    if (importsNextText.current && !disabledReason) read(next)
+    importsNextText.current = false
   }
 
   return (
-    <Card title="Paste a document" foot={<Button onClick={read}>Import</Button>}>
+    <Card
+      title="Paste a document"
+      foot={
+        <Button disabledReason={isEmpty ? 'There is no document to import' : disabledReason} onClick={() => read(text)}>
+          Import
+        </Button>
+      }
+    >
       <TextArea
         id={areaId}
         label="Document"
         help="YAML or JSON: an API request or response, a ZaentrumAddon resource, or only values. Its secrets become secret inputs."
         error={problem || undefined}
-        onPaste={() => requestAnimationFrame(read)}
+        value={text}
+        onChange={(e) => change(e.target.value)}
+        onPaste={() => (importsNextText.current = isEmpty)}
       />
     </Card>
   )
+}
+
+function focusArea() {
+  const area = document.getElementById(areaId)
+  if (area) revealAndFocus(area)
 }
 
 /** Paths beyond this count are collapsed. */

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import type { AddonChart, Change, ObjectDiff, Plan, PlanEntry, Workload } from '../api/types'
 import { chartFailed, countBlockers } from '../flow/plan-errors'
 import { describeReference } from '../flow/reference'
-import { entriesAt, isKeptData, sortObjects, nameOf, versionChange } from '../flow/plan-rows'
+import { entriesAt, isKeptData, sortObjects, nameOf } from '../flow/plan-rows'
 import { isIsolated, routeFacts, splitRouteFacts } from '../flow/route'
 import { Badge, Card, count, Fold, Notice, Table, Facts } from '../ui'
 import { sanitize, sentence } from '../ui/text'
@@ -16,14 +16,16 @@ interface Props {
   diff: ObjectDiff[]
 }
 
+interface PartProps extends Props {
+  /** The objects are part of the lead, and not of the other sections. */
+  objectsLead?: boolean
+}
+
 /** Edits the draft, if it can be edited. */
 type OnChange = ((change: Change) => void) | undefined
 
-/** On a phone, the lead precedes the form. The objects of an edit follow it, because they change with every field. */
-const objectsLead = (doc: AddonChart) => versionChange(doc) !== undefined
-
 /** Shows the part of a plan that directly follows its alerts. */
-export function PlanLead({ doc, diff, onChange }: Props & { onChange?: OnChange }) {
+export function PlanLead({ doc, diff, objectsLead, onChange }: PartProps & { onChange?: OnChange }) {
   const { plan } = doc
   if (!plan) return null
   return (
@@ -39,19 +41,19 @@ export function PlanLead({ doc, diff, onChange }: Props & { onChange?: OnChange 
         </Notice>
       ) : null}
       <Overview doc={doc} plan={plan} onChange={onChange} />
-      {objectsLead(doc) ? <Objects doc={doc} diff={diff} /> : null}
+      {objectsLead ? <Objects doc={doc} diff={diff} /> : null}
     </div>
   )
 }
 
 /** Shows the rest of a plan. The children describe the services that are created with the addon. */
-export function PlanSections({ doc, diff, children }: Props & { children?: ReactNode }) {
+export function PlanSections({ doc, diff, objectsLead, children }: PartProps & { children?: ReactNode }) {
   const { plan } = doc
   if (!plan) return null
   return (
     <>
       {children}
-      {objectsLead(doc) ? null : <Objects doc={doc} diff={diff} />}
+      {objectsLead ? null : <Objects doc={doc} diff={diff} />}
       <Workloads plan={plan} />
       <Details doc={doc} plan={plan} />
     </>
