@@ -313,6 +313,18 @@ export class Visitor {
     return this.page.getByRole('textbox', { name, exact: true })
   }
 
+  /** Finds an editor for YAML once it has replaced its text area. */
+  editor(name: string): Locator {
+    return this.textbox(name).and(this.page.locator('.cm-content'))
+  }
+
+  /** Returns the text of an editor. It must be short, because only the lines near the view are rendered. */
+  async editorText(name: string): Promise<string> {
+    return this.editor(name).evaluate((e) =>
+      [...e.querySelectorAll('.cm-line')].map((line) => line.textContent).join('\n'),
+    )
+  }
+
   /** Finds a form field by its path, expanding its group if needed. */
   async field(path: string): Promise<Locator> {
     const field = this.page.locator('.form-field').filter({ has: this.page.locator(`[id="input-${path}"]`) })

@@ -29,7 +29,7 @@ async function open(path: string, viewport?: typeof phone): Promise<Visitor> {
 }
 
 async function paste(v: Visitor, text: string): Promise<void> {
-  await v.textbox('Document').fill(text)
+  await v.editor('Document').fill(text)
   await v.button('Import').click()
 }
 
@@ -39,7 +39,7 @@ beforeAll(async () => {
 
 test('keeps the form steady, and asks before it discards edits', async () => {
   const v = await open(`/addon/${name}/values`)
-  const extra = v.textbox('YAML or JSON')
+  const extra = v.editor('YAML or JSON')
   await extra.fill('')
   await v.enabledButton('Apply changes')
   expect(await extra.isVisible()).toBe(true)
@@ -61,7 +61,7 @@ test('keeps the form steady, and asks before it discards edits', async () => {
   await v.checkPage()
   await v.capture('leave dialog')
   await v.button('Keep editing').click()
-  expect(await extra.inputValue()).toContain('*.example.com')
+  expect(await v.editorText('YAML or JSON')).toContain('*.example.com')
   await v.link(name).click()
   await v.button('Discard and leave').click()
   await waitVisible(v.heading(name))
@@ -121,6 +121,38 @@ test('imports a values file into the installed addon', async () => {
     await paste(v, text)
     await waitVisible(v.page.getByRole('main').getByText(problem))
   }
+  expect(await v.page.locator('.cm-error-line').innerText()).toBe('host: *.example.com')
+  await v.screenshot('error in a document')
+  for (const colorScheme of ['dark', 'light'] as const) {
+    await v.page.emulateMedia({ colorScheme })
+    await v.checkPage()
+  }
+  await v.page.keyboard.press('Tab')
+  expect(await v.focused()).toBe('Import')
+
+  const dataTransfer = await v.page.evaluateHandle(() => {
+    const dragged = new DataTransfer()
+    dragged.items.add(new File(['mailHost: dropped\r\n'], 'values.yaml'))
+    return dragged
+  })
+  await v.editor('Document').dispatchEvent('drop', { dataTransfer })
+  await waitVisible(v.page.getByText('Values: mailHost'))
+  await v.editor('Document').press('Control+z')
+  expect(await v.editorText('Document')).toBe('')
+
+  const chooser = v.page.waitForEvent('filechooser')
+  await v.button('Choose a file').click()
+  await (
+    await chooser
+  ).setFiles({ name: 'values.yaml', mimeType: 'text/plain', buffer: Buffer.from('mailHost: chosen') })
+  const host = await v.input('mailHost')
+  await expect.poll(() => host.inputValue()).toBe('chosen')
+
+  await v.context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  await v.page.evaluate(() => navigator.clipboard.writeText('mailHost: from the clipboard'))
+  await v.editor('Document').press('Control+v')
+  await expect.poll(() => host.inputValue()).toBe('from the clipboard')
+
   await paste(v, 'users: [{password: hunter2-hunter2}]')
   await waitVisible(v.button('Send them as plain values anyway'))
 
@@ -146,7 +178,7 @@ test('carries a paste over from Add an addon', async () => {
   await v.link('Edit values').click()
   await v.enabledButton('Apply changes')
   expect(await (await v.input('mailHost')).inputValue()).toBe('pasted')
-  expect(await v.textbox('YAML or JSON').inputValue()).toContain('7.40')
+  expect(await v.editorText('YAML or JSON')).toContain('7.40')
 })
 
 test('offers to discard or install a change whose responses were lost', async () => {

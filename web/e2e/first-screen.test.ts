@@ -44,7 +44,7 @@ test.each([laptop, phone])('shows a plan’s versions, lost data and button at $
 test('keeps the focused field in view on a phone while the plan grows', async () => {
   const v = await visit({ viewport: phone })
   await v.signIn('admin', '/addon/photos/values')
-  const values = v.textbox('YAML or JSON')
+  const values = v.editor('YAML or JSON')
   await values.fill('volume: other')
   await waitVisible(v.page.getByRole('list', { name: 'Data at risk' }))
   await v.expectInView(values)

@@ -77,7 +77,7 @@ test('reports a missing chart and a duplicate name', async () => {
 test('imports secrets in pasted YAML as secret inputs', async () => {
   const v = await visit()
   await v.signIn('admin', '/add')
-  const area = v.textbox('Document')
+  const area = v.editor('Document')
   await area.fill('{"chart": ')
   await v.button('Import').click()
   await waitVisible(v.page.locator('.field-error'))

@@ -71,8 +71,8 @@ const occurrences = async (v: Visitor, text: string) =>
 
 test('shows one changed line of a file and no secret, and changes no other value', async () => {
   const v = await open('/addon/site/values')
-  const values = v.textbox('YAML or JSON')
-  const edited = (await values.inputValue()).replace('timeout: 30', 'timeout: 60 # seconds')
+  const values = v.editor('YAML or JSON')
+  const edited = (await v.editorText('YAML or JSON')).replace('timeout: 30', 'timeout: 60 # seconds')
   await values.fill(edited)
   await v.button('Replace: password').click()
   await (await v.input('password')).fill(`${testbed.canary}-2`)
@@ -89,7 +89,7 @@ test('shows one changed line of a file and no secret, and changes no other value
     ' limit_0 = 100',
     ' limit_1 = 100',
   ])
-  expect(await values.inputValue()).toBe(edited)
+  expect(await v.editorText('YAML or JSON')).toBe(edited)
   await v.expectNoLeak()
   await checkLayouts(v, 'file-diff')
   await (await v.enabledButton('Apply changes')).click()
@@ -236,7 +236,7 @@ test('names the paths that stay public, and quotes a role with a comma, like the
 
 test('explains invalid YAML, unknown values and a file that is too large to compare', async () => {
   const v = await open('/addon/site/values')
-  const values = v.textbox('YAML or JSON')
+  const values = v.editor('YAML or JSON')
   await values.fill('cron: */5 * * * *')
   await values.blur()
   await waitVisible(v.page.getByText('quote the value'))

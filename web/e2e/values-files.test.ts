@@ -39,7 +39,7 @@ async function write(name: string, text: string): Promise<string> {
 }
 
 async function paste(v: Visitor, text: string): Promise<void> {
-  await v.textbox('Document').fill(text)
+  await v.editor('Document').fill(text)
   await v.button('Import').click()
 }
 
@@ -90,7 +90,7 @@ test('the page refuses and accepts the same files', async () => {
   }
 
   // An edit of the right key does not excuse the wrong one.
-  await v.textbox('YAML or JSON').fill('worker: {replicas: 4}')
+  await v.editor('YAML or JSON').fill('worker: {replicas: 4}')
   await v.enabledButton('Apply changes')
   await paste(v, 'worker: {replcas: 3}')
   await waitVisible(suggestion(v, 'worker.replicas?'))

@@ -3,10 +3,12 @@ import { stringify } from '../api/json'
 import type { Values } from '../api/types'
 import { sanitize } from '../ui/text'
 import { parseDocument } from './control'
+import { DocumentEditor } from './document-editor'
 import { useDocumentText } from './document-text'
 import { extraValuesId, extraValues, validateExtraValues, type Edit } from './edit-buffer'
 import type { Form } from './fields'
-import { FieldLayout, DocumentArea, Warning } from './field-layout'
+import { FieldLayout, Warning } from './field-layout'
+import { lineOf } from './json-scanner'
 import { suspectedSecrets } from './secret-detection'
 import type { FieldError, ParseResult } from './validate'
 
@@ -20,6 +22,8 @@ interface Props {
   onEnter: (id: string) => void
   onLeave: (id: string) => void
 }
+
+const label = 'YAML or JSON'
 
 const noInput = { path: '', type: 'json' as const, required: false, requiredInGroup: false, secret: false, order: 0 }
 
@@ -49,8 +53,8 @@ export function ExtraValues({ form, values, edit, errors, disabled, onEdit, onEn
     <div role="presentation" onFocus={() => onEnter(extraValuesId)} onBlur={() => onLeave(extraValuesId)}>
       <FieldLayout
         id={extraValuesId}
-        label="YAML or JSON"
-        path="YAML or JSON"
+        label={label}
+        path={label}
         required=""
         changed={false}
         errors={problem ? [{ problem }] : errors}
@@ -58,11 +62,13 @@ export function ExtraValues({ form, values, edit, errors, disabled, onEdit, onEn
         help={noFields ? 'The chart declares no inputs' : 'Extra values not covered by the form'}
       >
         {(wiring) => (
-          <DocumentArea
+          <DocumentEditor
             {...wiring}
+            label={label}
             value={text}
+            errorLine={lineOf(invalid)}
             readOnly={disabled}
-            onChange={(e) => onEdit(e.target.value, parseExtraValues(form, e.target.value))}
+            onChange={(next) => onEdit(next, parseExtraValues(form, next))}
           />
         )}
       </FieldLayout>

@@ -1,4 +1,4 @@
-import { useId, type ReactNode, type TextareaHTMLAttributes } from 'react'
+import { useId, type ReactNode } from 'react'
 import { Badge, Icon } from '../ui'
 import { formatErrors } from './messages'
 import type { FieldError } from './validate'
@@ -124,19 +124,6 @@ export function Action({ text, label, disabled, stays, onPress }: ActionProps) {
     >
       {text}
     </button>
-  )
-}
-
-/** An editor for JSON or YAML that grows with its text. */
-export function DocumentArea(props: TextareaHTMLAttributes<HTMLTextAreaElement> & { value: string }) {
-  return (
-    <textarea
-      className="control"
-      rows={Math.min(16, Math.max(3, props.value.split('\n').length))}
-      autoComplete="off"
-      spellCheck={false}
-      {...props}
-    />
   )
 }
 

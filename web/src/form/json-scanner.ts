@@ -113,3 +113,9 @@ export function formatPosition(text: string, at: number): string {
   const lines = text.slice(0, at).split('\n')
   return `line ${lines.length}, column ${Array.from(lines.at(-1) ?? '').length + 1}`
 }
+
+/** Returns the line of the position that formatPosition wrote into a message. */
+export function lineOf(message: string | undefined): number | undefined {
+  const line = /\bline (\d+), column \d/.exec(message ?? '')?.[1]
+  return line === undefined ? undefined : Number(line)
+}

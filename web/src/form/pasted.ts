@@ -20,6 +20,7 @@ export interface Pasted {
 }
 
 const maxLength = 1 << 20 // the API's request size limit
+const tooLarge = 'The document is larger than 1024 KiB'
 
 const requestFields = new Set([
   'name',
@@ -54,9 +55,21 @@ export function parsePasted(text: string): Pasted | { problem: string } {
   }
 }
 
+/** Returns the text of a file in UTF-8 or, with a byte order mark, in UTF-16. */
+export async function readFile(file: Blob): Promise<string | { problem: string }> {
+  if (file.size > maxLength) return { problem: tooLarge }
+  try {
+    const bytes = new Uint8Array(await file.arrayBuffer())
+    const encoding = bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8'
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes)
+  } catch {
+    return { problem: 'The file cannot be read as UTF-8 text' }
+  }
+}
+
 function read(source: string): Pasted {
   if (source.trim() === '') throw new ImportError('The document is empty')
-  if (new TextEncoder().encode(source).length > maxLength) throw new ImportError('The document is larger than 1024 KiB')
+  if (new TextEncoder().encode(source).length > maxLength) throw new ImportError(tooLarge)
   const text = toJson(source)
   if (typeof text !== 'string') throw new ImportError(`Invalid YAML at ${text.problem}`)
   const { whole, end, duplicateKey, inexact, depth } = scan(text)

@@ -1,10 +1,12 @@
 import { memo, useState, type KeyboardEvent } from 'react'
 import { deepEqual, stringify } from '../api/json'
 import { controlOf, fromText, offersEmptyString, optionsOf, textOf, type Option } from './control'
+import { DocumentEditor } from './document-editor'
 import { useDocumentText } from './document-text'
 import { RowEditor } from './row-editor'
 import type { ControlKind } from './fields'
-import { Action, FieldLayout, type ControlAttributes, Warning, DocumentArea } from './field-layout'
+import { Action, FieldLayout, type ControlAttributes, Warning } from './field-layout'
+import { lineOf } from './json-scanner'
 import { validate, formatValue, type FieldError, type ParseResult } from './validate'
 import { isMultiline, SingleLineInput } from './single-line-input'
 import type { PlainProps } from './plain-field-props'
@@ -259,11 +261,14 @@ function DocumentControl({ field, control, value, edit, state, disabled, wiring,
       </div>
     )
   }
+  const invalid = edit?.flushed && 'problem' in edit.result ? edit.result.problem : undefined
   const replaced = field.kind !== 'json' && value !== undefined && edit === undefined
   return (
     <>
-      <DocumentArea
+      <DocumentEditor
         {...wiring}
+        label={field.label}
+        errorLine={lineOf(invalid)}
         value={draft}
         readOnly={disabled}
         placeholder={
@@ -273,7 +278,7 @@ function DocumentControl({ field, control, value, edit, state, disabled, wiring,
               ? undefined
               : `${schemaDefaultLabel}: ${stringify(field.input.default)}`
         }
-        onChange={(e) => onEdit(field, control, e.target.value, fromText(field, control, e.target.value))}
+        onChange={(next) => onEdit(field, control, next, fromText(field, control, next))}
       />
       {replaced ? (
         <Warning>The current value has the wrong type and is shown as YAML. Clear it to start over.</Warning>

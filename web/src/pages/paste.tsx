@@ -1,9 +1,11 @@
-import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from 'react'
+import { useEffect, useLayoutEffect, useRef, useState, type DragEvent, type ReactNode } from 'react'
 import type { Values } from '../api/types'
-import { parsePasted, type Pasted } from '../form/pasted'
+import { DocumentEditor } from '../form/document-editor'
+import { lineOf } from '../form/json-scanner'
+import { parsePasted, readFile, type Pasted } from '../form/pasted'
 import type { UnsavedTracker } from '../form/unsaved'
 import { focusHeading } from '../router'
-import { Button, Card, Notice, TextArea } from '../ui'
+import { Button, Card, Field, Notice } from '../ui'
 import { revealAndFocus } from './plan-alerts'
 
 const areaId = 'add-paste'
@@ -16,11 +18,12 @@ interface PasteProps {
   onImport: (pasted: Pasted, clear: () => void) => void
 }
 
-/** Reads a chart reference and values from YAML or JSON. A paste into the empty box is imported at once. */
+/** Reads a chart reference and values from YAML or JSON. A file, or a paste into the empty box, is imported at once. */
 export function Paste({ unsaved, disabledReason, onImport }: PasteProps) {
   const [text, setText] = useState('')
   const [problem, setProblem] = useState('')
   const importsNextText = useRef(false)
+  const filePicker = useRef<HTMLInputElement>(null)
   const isEmpty = text.trim() === ''
 
   useLayoutEffect(() => unsaved.setDirty(areaId, !isEmpty), [unsaved, isEmpty])
@@ -60,25 +63,69 @@ export function Paste({ unsaved, disabledReason, onImport }: PasteProps) {
     importsNextText.current = false
   }
 
-  return (
-    <Card
-      title="Paste a document"
-      foot={
-        <Button disabledReason={isEmpty ? 'There is no document to import' : disabledReason} onClick={() => read(text)}>
-          Import
-        </Button>
-      }
-    >
-      <TextArea
-        id={areaId}
-        label="Document"
-        help="YAML or JSON: an API request or response, a ZaentrumAddon resource, or only values. Its secrets become secret inputs."
-        error={problem || undefined}
-        value={text}
-        onChange={(e) => change(e.target.value)}
-        onPaste={() => (importsNextText.current = isEmpty)}
+  const open = async (file: File | undefined) => {
+    if (!file || disabledReason) return
+    const content = await readFile(file)
+    if (typeof content !== 'string') return setProblem(content.problem)
+    setText(content)
+    read(content)
+  }
+
+  /** Keeps the browser from opening a dragged file, and the editor from inserting it. */
+  const takeFile = (e: DragEvent) => {
+    if (!e.dataTransfer.types.includes('Files')) return
+    e.preventDefault()
+    e.stopPropagation()
+    if (e.type === 'drop') void open(e.dataTransfer.files[0])
+  }
+
+  const actions = (
+    <>
+      <Button disabledReason={isEmpty ? 'There is no document to import' : disabledReason} onClick={() => read(text)}>
+        Import
+      </Button>
+      <Button disabledReason={disabledReason} onClick={() => filePicker.current?.click()}>
+        Choose a file
+      </Button>
+      <input
+        ref={filePicker}
+        type="file"
+        hidden
+        onChange={(e) => {
+          void open(e.target.files?.[0])
+          e.target.value = '' // so that the same file can be chosen again
+        }}
       />
-    </Card>
+    </>
+  )
+
+  return (
+    <div
+      role="presentation"
+      onDragOverCapture={takeFile}
+      onDropCapture={takeFile}
+      onPasteCapture={() => (importsNextText.current = isEmpty)}
+    >
+      <Card title="Paste a document, or drop a file" actions={actions}>
+        <Field
+          id={areaId}
+          label="Document"
+          help="YAML or JSON: an API request or response, a ZaentrumAddon resource, or only values. Its secrets become secret inputs."
+          error={problem || undefined}
+        >
+          {(wiring) => (
+            <DocumentEditor
+              {...wiring}
+              label="Document"
+              value={text}
+              onChange={change}
+              errorLine={lineOf(problem)}
+              showsError
+            />
+          )}
+        </Field>
+      </Card>
+    </div>
   )
 }
 

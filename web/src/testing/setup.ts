@@ -1,5 +1,5 @@
 import { cleanup, configure } from '@testing-library/react'
-import { afterEach } from 'vitest'
+import { afterEach, vi } from 'vitest'
 
 // The default error serializes the whole DOM on every failed poll.
 configure({ asyncUtilTimeout: 15_000, getElementError: (message) => new Error(message ?? undefined) })
@@ -8,6 +8,9 @@ configure({ asyncUtilTimeout: 15_000, getElementError: (message) => new Error(me
 Error.stackTraceLimit = 10
 
 afterEach(cleanup)
+
+// CodeMirror needs layout, so documents stay in their text areas. The browser tests cover it.
+vi.mock('../form/code-editor', () => ({ CodeEditor: undefined }))
 
 // Node.js has its own Web Storage, which Vitest does not replace with jsdom's.
 declare const jsdom: { window: typeof window }
