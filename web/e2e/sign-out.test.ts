@@ -139,6 +139,7 @@ test('the result of End all sign-ins names what remains, and offers Block', asyn
   await waitVisible(warning)
   await v.checkPage()
   await v.button('Block').click()
+  await v.page.getByRole('dialog', { name: 'Block auditor?' }).getByRole('button', { name: 'Block' }).click()
   await waitVisible(v.page.getByText('auditor is blocked'))
   expect(await zae('user', 'show', 'auditor')).toMatch(/status +blocked/)
 

@@ -7,23 +7,23 @@ it.each([
   ['active', ['Block', 'Change roles', 'Close', 'End all sign-ins', 'Remove', 'Reset password']],
   ['removed', ['Close']],
 ])('offers the actions that apply to a person who is %s', async (status, actions) => {
-  const server = new FakeServer()
-  server.always('GET /users', () =>
-    json({ users: [{ id: '1', subject: 'user', status, hasPassword: true, sessions: [] }] }),
-  )
-  visit(server, { page: 'people' })
-  await click('Manage user')
+  await manage({ status })
   const buttons = within(await screen.findByRole('dialog')).getAllByRole('button')
   expect(new Set(buttons.map((button) => button.textContent))).toEqual(new Set(actions))
 })
 
+/** Opens the dialog of a person, who changes after it has opened. The list has none of their details. */
 async function manage(person: object, laterChange: object = {}) {
   const server = new FakeServer()
-  const user = { id: '1', subject: 'user', status: 'active', hasPassword: true, sessions: [], ...person }
-  server.always('GET /users/1', () => json({ ...user, ...laterChange }))
-  server.always('GET /users', () => json({ users: [user], adminRole: 'admin', viewerRole: 'viewer' }))
+  const listed = { id: '1', subject: 'user', status: 'active', hasPassword: true, sessions: [] }
+  let user = { ...listed, ...person }
+  server.always('GET /users/1', () => json(user))
+  server.always('GET /users', () => json({ users: [listed], adminRole: 'admin', viewerRole: 'viewer' }))
+  server.always('DELETE /users/1/sessions', () => json({ ended: 0, accessEnded: { remaining: ['1 password'] } }))
   visit(server, { page: 'people' })
   await click('Manage user')
+  await screen.findByRole('dialog')
+  user = { ...user, ...laterChange }
   return () => server.writes().map((request) => request.at(-1))
 }
 
@@ -32,8 +32,8 @@ const createdAt = '2026-01-01T00:00:00Z'
 it.each([
   ['API token pipeline', { tokens: [{ id: 't', name: 'pipeline', role: 'admin', createdAt, expiresAt: createdAt }] }],
   ['Password phone for webdav', { passwords: [{ id: 'p', name: 'phone', addon: 'webdav', createdAt }] }],
-])('names %s before a block deletes it', async (credential, person) => {
-  const written = await manage(person)
+])('names %s, which is newer than the dialog, before a block deletes it', async (credential, created) => {
+  const written = await manage({}, created)
   await click('Block')
   expect(await screen.findByText(credential)).toBeTruthy()
   expect(written()).toEqual([])
@@ -72,20 +72,13 @@ it.each([
   await waitFor(() => expect(written()).toMatchObject([{ roles }]))
 })
 
-it('confirms a block that follows a sign-out, if it deletes credentials', async () => {
-  const server = new FakeServer()
-  const passwords = [{ id: 'p', name: 'phone', addon: 'webdav', createdAt }]
-  server.always('GET /users', () =>
-    json({ users: [{ id: '1', subject: 'user', status: 'active', sessions: [], passwords }] }),
-  )
-  server.always('DELETE /users/1/sessions', () => json({ ended: 0, accessEnded: { remaining: ['1 password'] } }))
-  visit(server, { page: 'people' })
-  await click('Manage user')
+it('confirms a block that follows a sign-out', async () => {
+  const written = await manage({ passwords: [{ id: 'p', name: 'phone', addon: 'webdav', createdAt }] })
   await click('End all sign-ins')
   await screen.findByRole('dialog', { name: 'user is signed out' })
   await click('Block')
   expect(await screen.findByText('Password phone for webdav')).toBeTruthy()
-  expect(server.writes()).toHaveLength(1)
+  expect(written()).toHaveLength(1)
   await click('Block')
-  await waitFor(() => expect(server.writes().at(-1)?.at(-1)).toEqual({ blocked: true }))
+  await waitFor(() => expect(written().at(-1)).toEqual({ blocked: true }))
 })

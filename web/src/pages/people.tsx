@@ -1,10 +1,11 @@
 import { useCallback, useState } from 'react'
 import type { User } from '../api/types'
+import { useAction } from '../flow/action'
 import { useDebounced, useFetch } from '../flow/watch'
 import { useServices } from '../services'
 import { Ago, Button, Card, Notice, Table, TextInput, useNow } from '../ui'
 import { capitalize, sanitize } from '../ui/text'
-import { PageHeader } from './common'
+import { ErrorNotice, PageHeader } from './common'
 import { AddPersonDialog } from './invite'
 import { Loaded } from './loaded'
 import { labelOf, PersonDialog, statusOf } from './person'
@@ -38,6 +39,7 @@ function People({ search }: { search: string }) {
   const now = useNow(15_000)
   const [offset, setOffset] = useState(0)
   const [managed, setManaged] = useState<User>()
+  const { run, error } = useAction()
   const [adding, setAdding] = useState(false)
   const list = useFetch(
     useCallback(
@@ -54,7 +56,7 @@ function People({ search }: { search: string }) {
     Roles: (user: User) => rolesText(user.roles, own),
     'Last sign-in': (user: User) => (user.verifiedAt ? <Ago at={user.verifiedAt} now={now} /> : '–'),
     Actions: (user: User) => (
-      <Button small aria-label={`Manage ${labelOf(user)}`} onClick={() => setManaged(user)}>
+      <Button small aria-label={`Manage ${labelOf(user)}`} onClick={() => run(api.user(user.id), setManaged)}>
         Manage
       </Button>
     ),
@@ -64,6 +66,7 @@ function People({ search }: { search: string }) {
       {({ users, next, warning, bundled }) => (
         <>
           {warning ? <Notice kind="warn" title={capitalize(warning)} /> : null}
+          {error ? <ErrorNotice error={error} /> : null}
           <Card
             foot={
               <div className="row">

@@ -1,12 +1,15 @@
-import { useState } from 'react'
+import { useCallback, useState } from 'react'
+import type { ApiError } from '../api/problem'
 import type { Account, AccessEnded, User, UserSession } from '../api/types'
 import { useAction } from '../flow/action'
+import { useFetch } from '../flow/watch'
 import { useServices } from '../services'
 import { Badge, Button, Checkbox, Dialog, Facts, Notice, Table, TextInput, type Tone } from '../ui'
 import { capitalize, sanitize } from '../ui/text'
 import { AccessReport, TokenWarning } from './access-report'
 import { ErrorNotice } from './common'
 import { ResetPasswordDialog } from './invite'
+import { Loaded } from './loaded'
 import { PasswordTable } from './passwords'
 import { RolesDialog, rolesText, type OwnRoles } from './roles'
 import { SignInTable } from './sign-ins'
@@ -65,7 +68,6 @@ export function PersonDialog({
     run(api.endUserSessions(user.id), ({ accessEnded }) => succeed(`${label} is signed out`, accessEnded, !blocked))
   const toggleBlock = () =>
     change(api.patchUser(user.id, { blocked: !blocked }), `${label} is ${blocked ? 'unblocked' : 'blocked'}`)
-  const blockDeletesCredentials = !blocked && Boolean(user.tokens ?? user.passwords)
   const confirmBlock = () => {
     onChanged() // a sign-out may have come first
     setResult(undefined)
@@ -75,7 +77,7 @@ export function PersonDialog({
     <Button
       variant={blocked ? 'primary' : 'danger'}
       disabledReason={busy}
-      onClick={blockDeletesCredentials ? confirmBlock : toggleBlock}
+      onClick={blocked ? toggleBlock : confirmBlock}
     >
       {blocked ? 'Unblock' : 'Block'}
     </Button>
@@ -105,19 +107,8 @@ export function PersonDialog({
         onClose={onClose}
       />
     )
-  if (step === 'block') {
-    const confirm = (
-      <Button variant="danger" disabledReason={busy} onClick={toggleBlock}>
-        Block
-      </Button>
-    )
-    return (
-      <Dialog key="block" title={`Block ${label}?`} busy={busy} onClose={onClose} actions={confirm}>
-        <DeletedCredentials user={user} />
-        {error ? <ErrorNotice error={error} /> : null}
-      </Dialog>
-    )
-  }
+  if (step === 'block')
+    return <BlockDialog user={user} busy={busy} error={error} onConfirm={toggleBlock} onClose={onClose} />
   const columns = {
     Application: (session: UserSession) => session.addon,
     Expires: (session: UserSession) => new Date(session.expiresAt).toLocaleString(),
@@ -233,11 +224,39 @@ export function PersonDialog({
   )
 }
 
+interface BlockProps {
+  user: User
+  busy: string | undefined
+  error: ApiError | undefined
+  onConfirm: () => void
+  onClose: () => void
+}
+
+/** Confirms every block, because the person can create a credential at any time. It reads those that they have now. */
+function BlockDialog({ user, busy, error, onConfirm, onClose }: BlockProps) {
+  const { api } = useServices()
+  const current = useFetch(useCallback(() => api.user(user.id), [api, user.id]))
+  const loading = current.doc === undefined && current.error === undefined
+  const action = (
+    <Button variant="danger" disabledReason={loading ? 'Loading their credentials' : busy} onClick={onConfirm}>
+      Block
+    </Button>
+  )
+  return (
+    <Dialog title={`Block ${labelOf(user)}?`} busy={busy} onClose={onClose} actions={action}>
+      <p>They are signed out, and cannot sign in again. Any API token or password for another client is deleted.</p>
+      <Loaded from={current}>{(doc) => <DeletedCredentials user={doc} />}</Loaded>
+      {error ? <ErrorNotice error={error} /> : null}
+    </Dialog>
+  )
+}
+
 function DeletedCredentials({ user }: { user: User }) {
+  if (!user.tokens && !user.passwords) return null
   return (
     <>
       <p className="warn-text">These are deleted, and unblocking does not bring them back:</p>
-      <ul>
+      <ul className="bullets">
         {user.tokens?.map((token) => (
           <li key={token.id}>API token {sanitize(token.name)}</li>
         ))}
