@@ -67,3 +67,21 @@ func TestServicePlan_FindsAddonsThatTheStatusLacks(t *testing.T) {
 		t.Errorf("rotation with a suspended addon: got %s, want a refusal", r)
 	}
 }
+
+func TestServicePlan_NamesTheRefusedField(t *testing.T) {
+	t.Parallel()
+	b := newServicesFixture(t)
+	for _, test := range []struct {
+		request, code, field string
+		status               int
+	}{
+		{`"name":"main","spec":{"managed":{"version":"17"}}`, "plan-blocked", "spec.managed.version", 409},
+		{`"name":"main","spec":{"managed":{"storage":"big"}}`, "refused-by-cluster", "spec.managed.storage", 422},
+		{`"name":"Main"`, "invalid", "name", 400},
+	} {
+		r := b.do("POST", apitype.PathServices+"?dryRun=true", `{"kind":"postgres",`+test.request+`}`)
+		if got := b.expectProblem(r, test.status, test.code).Fields; len(got) != 1 || got[0] != test.field {
+			t.Errorf("%s: got the fields %q, want %s", test.request, got, test.field)
+		}
+	}
+}

@@ -61,7 +61,7 @@ func (p *pass) preparePostgres(ctx context.Context, in *input) (err error) {
 	switch {
 	case in.overrides["imageCatalogRef"] != nil:
 		if in.Version != "" {
-			return pending.Blocked("Rejected", "managed.version cannot be combined with imageCatalogRef in managed.overrides")
+			return pending.Rejected(serviceplan.ErrVersionWithImageCatalog)
 		}
 	case image == "" && live != nil:
 		image = upstream.StringAt(live.Object, "spec.imageName")
@@ -132,11 +132,12 @@ func (p *pass) defaultPostgresImage(ctx context.Context, name string) (string, e
 // postgresImage returns the image of a version, with the repository and flavor of base. The flavor includes the
 // operating system, whose collations must not change under existing indexes.
 func postgresImage(base, version string) (string, error) {
-	if strings.HasPrefix(upstream.ImageVersion(base)+".", version+".") {
-		return base, nil
+	baseVersion := upstream.ImageVersion(base)
+	if err := serviceplan.CheckPinned(baseVersion, version); err != nil {
+		return "", pending.Rejected(err)
 	}
-	if !strings.Contains(version, ".") {
-		return "", pending.Blocked("Rejected", "managed.version must include the minor version, such as %s.1, so that the image is pinned", version)
+	if serviceplan.MatchesVersion(baseVersion, version) {
+		return base, nil
 	}
 	_, tag, _ := imageref.Split(base)
 	isBuildNumber := func(part string) bool { return strings.Trim(part, "0123456789") == "" }

@@ -104,3 +104,45 @@ func TestCompute_ScalingDownNamesAFormerPrimary(t *testing.T) {
 		}
 	}
 }
+
+func TestCheckPostgresImage(t *testing.T) {
+	adopted := []servicesv1.Capability{{
+		ObjectMeta: metav1.ObjectMeta{Name: "cloudnative-pg"},
+		Status:     servicesv1.CapabilityStatus{Provenance: servicesv1.ProvenanceAdopted},
+	}}
+	for _, test := range []struct {
+		running, settings string
+		capabilities      []servicesv1.Capability
+		refused           bool
+	}{
+		{"", "version: '17'", nil, true},
+		{"", "version: '99'", nil, true},
+		{"", "version: '17.5'", adopted, false},
+		{"", "version: '18'", nil, false},
+		{"", "version: '18'", adopted, true},
+		{"", "version: '17', overrides: {imageName: 'pg:17.5'}", nil, false},
+		{"17.5", "version: '17'", adopted, false},
+		{"17.5", "version: '17', name: next", nil, true},
+		{"17.5", "version: '17.6', overrides: {imageCatalogRef: {name: all}}", nil, true},
+	} {
+		var current *servicesv1.Service
+		if test.running != "" {
+			current = postgres(t, "mode: managed")
+			current.Status.Datastore = &servicesv1.Datastore{Target: serviceplan.Target(current), Version: test.running}
+		}
+		err := serviceplan.CheckPostgresImage(current, postgres(t, "managed: {"+test.settings+"}"), test.capabilities)
+		if (err != nil) != test.refused {
+			t.Errorf("%+v: got %v", test, err)
+		}
+	}
+}
+
+func TestCompute_WarnsOfSettingsThatMayNeverStart(t *testing.T) {
+	for settings, want := range map[string]string{
+		"version: '99.1'": "[version 99.1 is newer", "storage: 5Mi": "[a volume of 5Mi is too small", "version: '18.9', storage: 100Mi": "[]",
+	} {
+		if got := fmt.Sprint(serviceplan.Compute(nil, postgres(t, "managed: {"+settings+"}"), nil).Warnings); !strings.HasPrefix(got, want) {
+			t.Errorf("%s: got the warnings %s, want %s", settings, got, want)
+		}
+	}
+}

@@ -37,7 +37,7 @@ func Older(a, b string, numbers int) bool {
 // patchedVersions has, for each release line, the oldest version without a serious flaw that the default has fixed. Review it
 // when a default changes. The first line of Redis also stands for older ones.
 var patchedVersions = map[servicesv1.Kind][]string{
-	servicesv1.KindPostgres: {"15.20", "16.16", "17.12", "18.7"},
+	servicesv1.KindPostgres: {"15.20", "16.16", "17.12", DefaultPostgresVersion},
 	servicesv1.KindRedis:    {"7.2.11", "7.4.6", "8.0.4", "8.2.2"},
 }
 

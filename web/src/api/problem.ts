@@ -30,6 +30,8 @@ export class ApiError extends Error {
   readonly hint: string | undefined
   readonly note: string | undefined
   readonly trace: string | undefined
+  /** The paths of the request's fields to correct. */
+  readonly fields: string[]
   /** In seconds. */
   readonly retryAfter: number | undefined
 
@@ -40,6 +42,7 @@ export class ApiError extends Error {
     hint?: string
     note?: string
     trace?: string
+    fields?: string[]
     retryAfter?: number
   }) {
     super(p.detail)
@@ -49,6 +52,7 @@ export class ApiError extends Error {
     this.hint = p.hint
     this.note = p.note
     this.trace = p.trace
+    this.fields = p.fields ?? []
     this.retryAfter = p.retryAfter
   }
 }
@@ -71,6 +75,9 @@ export function providerUnavailable(): ApiError {
 
 /** Whether a gateway may have lost the server's response. CDNs use the statuses 520 to 530 for that. */
 export const isGatewayStatus = (status: number) => status === 502 || status === 504 || (status >= 520 && status <= 530)
+
+/** Whether the server refused the request's content, so that sending it again cannot help. */
+export const isRefusal = ({ status, code }: ApiError) => [400, 409, 422].includes(status) && code !== 'conflict'
 
 /** Whether a write may have succeeded although its request failed. */
 export const isResponseLost = ({ code, status }: ApiError) =>
@@ -107,6 +114,7 @@ export async function errorFromResponse(res: Response): Promise<ApiError> {
     hint: body.hint,
     note: body.note,
     trace: body.trace,
+    fields: body.fields,
     retryAfter,
   })
 }

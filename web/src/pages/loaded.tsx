@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { isRefusal } from '../api/problem'
 import type { Fetched } from '../flow/watch'
 import { Notice, Skeleton } from '../ui'
 import { capitalize } from '../ui/text'
@@ -21,7 +22,7 @@ export function Loaded<T>({
   }
   return (
     <>
-      {error ? <ErrorNotice error={error} onRetry={reload} /> : null}
+      {error ? <ErrorNotice error={error} onRetry={isRefusal(error) ? undefined : reload} /> : null}
       {doc === undefined ? !error && <Skeleton label="Loading" /> : children(doc)}
     </>
   )

@@ -12,6 +12,7 @@ import (
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/cluster"
 	"zaentrum.io/zae/internal/portal/httpx"
+	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
 var (
@@ -42,4 +43,13 @@ func writeFault(err error, m mutation) error {
 	}
 	slices.Sort(rules)
 	return fault.New(fault.Refused, "cannot %s: %s", action, strings.Join(rules, "; ")).WithFields(fields...)
+}
+
+// blockedFault reports a change that the controller would block, with the field at fault if there is one.
+func blockedFault(refusal error) error {
+	blocked := fault.New(fault.PlanBlocked, "%v", refusal)
+	if field, ok := errors.AsType[*serviceplan.FieldError](refusal); ok {
+		return blocked.WithFields("spec." + field.Path)
+	}
+	return blocked
 }

@@ -30,8 +30,14 @@ func planChange(current, desired *servicesv1.Service, capabilities []servicesv1.
 	if err := serviceplan.CheckOwnDatabase(current, desired); err != nil {
 		return apitype.ServiceChange{}, err
 	}
-	if err := cmp.Or(serviceplan.Check(current, desired), serviceplan.CheckCopy(current, desired), serviceplan.CheckRotation(current, desired)); err != nil {
-		return apitype.ServiceChange{}, fault.New(fault.PlanBlocked, "%v", err)
+	refusal := cmp.Or(
+		serviceplan.Check(current, desired),
+		serviceplan.CheckPostgresImage(current, desired, capabilities),
+		serviceplan.CheckCopy(current, desired),
+		serviceplan.CheckRotation(current, desired),
+	)
+	if refusal != nil {
+		return apitype.ServiceChange{}, blockedFault(refusal)
 	}
 	out := apitype.NewServiceChange(document(after), compute(current, desired, capabilities))
 	out.Confirm = confirmation(before, out)

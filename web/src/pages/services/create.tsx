@@ -10,7 +10,7 @@ import { Loaded } from '../loaded'
 import { backToServices } from './common'
 import { PlanDialog } from './plan-dialog'
 import { draftOf, kinds, specFields, specOf, takeBackSpecOf, type Draft, type SpecField } from './spec-fields'
-import { SpecForm } from './spec-form'
+import { SpecForm, type ReviewHandlers } from './spec-form'
 
 const identity: SpecField[] = [
   { path: 'kind', label: 'Kind', options: kinds },
@@ -20,14 +20,10 @@ const identity: SpecField[] = [
 /** Creates a service, or brings back the pruned one with an ID. Nothing is written until its plan is confirmed. */
 export default function CreateServicePage({ id }: { id?: string | undefined }) {
   const list = useFetch(useServices().api.services)
-  const [request, setRequest] = useState<CreateServiceRequest>()
   return (
     <>
       <PageHeader title="Create a service" pageKey="create-service" back={backToServices} />
-      <Loaded from={list}>
-        {({ services, kept = [] }) => <Form id={id} services={services} kept={kept} onSubmit={setRequest} />}
-      </Loaded>
-      {request ? <Review request={request} onClose={() => setRequest(undefined)} /> : null}
+      <Loaded from={list}>{({ services, kept = [] }) => <Form id={id} services={services} kept={kept} />}</Loaded>
     </>
   )
 }
@@ -36,10 +32,9 @@ interface FormProps {
   id: string | undefined
   services: Service[]
   kept: PrunedService[]
-  onSubmit: (request: CreateServiceRequest) => void
 }
 
-function Form({ id, services, kept, onSubmit }: FormProps) {
+function Form({ id, services, kept }: FormProps) {
   const { api } = useServices()
   const [edits, setEdits] = useState<Draft>(() => (id ? { ...parseServiceId(id) } : {}))
   // If backups are unavailable, the form offers no restore.
@@ -65,9 +60,9 @@ function Form({ id, services, kept, onSubmit }: FormProps) {
     const changed = Object.entries(next).filter(([path, text]) => text !== draft[path])
     setEdits({ ...edits, ...Object.fromEntries(changed) })
   }
-  const submit = () => {
+  const review = (handlers: ReviewHandlers) => {
     const spec = pruned ? takeBackSpecOf(fields, draft, pruned.spec) : specOf(fields, draft)
-    onSubmit({ kind, name, spec })
+    return <Review request={{ kind, name, spec }} {...handlers} />
   }
   return (
     <>
@@ -76,13 +71,14 @@ function Form({ id, services, kept, onSubmit }: FormProps) {
           <p>The form starts from its earlier settings. The plan shows each setting that you change.</p>
         </Notice>
       ) : null}
-      <SpecForm fields={[...identity, ...fields]} draft={draft} onChange={edit} onSubmit={submit} />
+      <SpecForm fields={[...identity, ...fields]} draft={draft} onChange={edit} review={review} />
     </>
   )
 }
 
-function Review({ request, onClose }: { request: CreateServiceRequest; onClose: () => void }) {
+function Review({ request: initialRequest, ...handlers }: ReviewHandlers & { request: CreateServiceRequest }) {
   const { api } = useServices()
+  const [request] = useState(initialRequest)
   const send = useCallback((mode: WriteMode) => api.createService(request, mode), [api, request])
   return (
     <PlanDialog
@@ -90,7 +86,7 @@ function Review({ request, onClose }: { request: CreateServiceRequest; onClose: 
       id={serviceId(request)}
       send={send}
       next={{ page: 'service', kind: request.kind, name: request.name }}
-      onClose={onClose}
+      {...handlers}
     />
   )
 }

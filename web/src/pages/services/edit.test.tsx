@@ -170,9 +170,40 @@ it('shows why a change cannot work, and keeps the edit', async () => {
   await fill('Storage', '1Gi')
   await click('Review plan')
   await screen.findByText('Volumes cannot shrink')
-  expect(screen.queryByText('Apply changes')).toBeNull()
+  expect(screen.queryByText(/^(Apply changes|Try again)$/)).toBeNull()
   await click('Cancel')
   expect(screen.getByLabelText<HTMLInputElement>('Storage').value).toBe('1Gi')
+})
+
+it.each([
+  [
+    problem(
+      422,
+      'refused-by-cluster',
+      'cannot update: spec.managed.storage: must be a size; spec.managed.version: bad',
+      {
+        fields: ['spec.managed.version', 'spec.managed.storage'],
+      },
+    ),
+    ['Bad', 'Must be a size'],
+  ],
+  [
+    problem(409, 'plan-blocked', 'managed.version must include the minor version', {
+      fields: ['spec.managed.version'],
+    }),
+    ['Must include the minor version'],
+  ],
+])('shows a refusal at its field until that is edited (%#)', async (response, messages) => {
+  const errors = () => [...document.querySelectorAll('.field-error')].map((e) => e.textContent)
+  open('edit-service', 'postgres', {})
+  refusal = response
+  await fill('Version', '17')
+  await click('Review plan')
+  await waitFor(() => expect(errors()).toEqual(messages))
+  expect(screen.queryByRole('dialog')).toBeNull()
+  expect(document.activeElement).toBe(screen.getByLabelText('Version'))
+  await fill('Version', '17.5')
+  expect(errors()).toEqual(messages.slice(1))
 })
 
 it('shows the age of the last good backup next to a failure, and requests a backup', async () => {

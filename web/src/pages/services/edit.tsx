@@ -1,5 +1,5 @@
 import { useCallback, useState } from 'react'
-import type { Service, Values } from '../../api/types'
+import type { Service } from '../../api/types'
 import { serviceId, type ServiceRef } from '../../flow/binding'
 import { useUnloadWarning } from '../../flow/draft-context'
 import { useFetch } from '../../flow/watch'
@@ -35,24 +35,18 @@ export default function EditServicePage({ kind, name }: ServiceRef) {
 
 function Form({ current, services }: { current: Service; services: Service[] }) {
   const [draft, setDraft] = useState(() => draftOf(current.spec))
-  const [reviewing, setReviewing] = useState<Values>()
   const fields = specFields({ kind: current.kind, services, current }, draft)
   const patch = specOf(fields, draft, current.spec)
   // A section that was just turned on is a change, even before its required fields are filled in.
   const changed = Object.keys(patch).length > 0 || fields.some((f) => f.required && !draft[f.path])
   useUnloadWarning(changed)
   return (
-    <>
-      <SpecForm
-        fields={fields}
-        draft={draft}
-        disabledReason={changed ? undefined : 'No changes yet'}
-        onChange={setDraft}
-        onSubmit={() => setReviewing(patch)}
-      />
-      {reviewing ? (
-        <PatchDialog action="update" service={current} spec={reviewing} onClose={() => setReviewing(undefined)} />
-      ) : null}
-    </>
+    <SpecForm
+      fields={fields}
+      draft={draft}
+      disabledReason={changed ? undefined : 'No changes yet'}
+      onChange={setDraft}
+      review={(handlers) => <PatchDialog action="update" service={current} spec={patch} {...handlers} />}
+    />
   )
 }

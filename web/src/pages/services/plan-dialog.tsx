@@ -1,5 +1,6 @@
-import { useCallback, useState } from 'react'
+import { useCallback, useEffect, useEffectEvent, useState } from 'react'
 import type { WriteMode } from '../../api/client'
+import type { ApiError } from '../../api/problem'
 import type { ServiceChange, ServicePlan, ServiceStep, Values } from '../../api/types'
 import { serviceId, type ServiceRef } from '../../flow/binding'
 import { useFetch } from '../../flow/watch'
@@ -30,13 +31,19 @@ interface Props {
   /** The page to open after the write. */
   next: Route
   onClose: () => void
+  /** Called if there is no plan, with the error that the dialog shows. */
+  onRefused?: (error: ApiError) => void
 }
 
 /** Shows the plan of a write and applies it. If it deletes data, the user must type the service's name. */
-export function PlanDialog({ action, id, send, next, onClose }: Props) {
+export function PlanDialog({ action, id, send, next, onClose, onRefused }: Props) {
   const { flash } = useServices()
   const { go } = useRouter()
   const planned = useFetch(useCallback(() => send({ dryRun: 'true' }), [send]))
+  const reportRefusal = useEffectEvent((refusal: ApiError) => onRefused?.(refusal))
+  useEffect(() => {
+    if (planned.error) reportRefusal(planned.error)
+  }, [planned.error])
   const [typed, setTyped] = useState('')
   const { run, error, disabledReason } = useAction(id)
   const { title, button, outcome } = actions[action]
@@ -74,7 +81,7 @@ export function PlanDialog({ action, id, send, next, onClose }: Props) {
     >
       {error ? <ErrorNotice error={error} /> : null}
       <Loaded from={planned}>
-        {({ plan, fields }) => <Steps plan={plan} fields={action === 'update' ? fields : []} />}
+        {({ plan, fields }) => <Steps plan={plan} fields={action === 'create' || action === 'update' ? fields : []} />}
       </Loaded>
       {doc && destructive && !isRefused(doc.plan) ? (
         <TextInput
@@ -87,13 +94,14 @@ export function PlanDialog({ action, id, send, next, onClose }: Props) {
   )
 }
 
-/** Plans and applies a merge patch for a service's spec. The patch must be memoized. */
+/** Plans and applies a merge patch for a service's spec. It keeps the patch that it was opened with. */
 export function PatchDialog({
   service: { kind, name },
-  spec,
+  spec: initialSpec,
   ...rest
-}: Pick<Props, 'action' | 'onClose'> & { service: ServiceRef; spec: Values }) {
+}: Pick<Props, 'action' | 'onClose' | 'onRefused'> & { service: ServiceRef; spec: Values }) {
   const { api } = useServices()
+  const [spec] = useState(initialSpec)
   const send = useCallback((mode: WriteMode) => api.patchService(kind, name, { spec }, mode), [api, kind, name, spec])
   return <PlanDialog {...rest} id={serviceId({ kind, name })} send={send} next={{ page: 'service', kind, name }} />
 }

@@ -63,12 +63,17 @@ const storage = { path: 'managed.storage', label: 'Storage', help: 'Volume size 
 const storageClass = {
   path: 'managed.storageClass',
   label: 'Storage class',
-  help: "Default: the cluster's default class",
+  help: "An existing StorageClass. Default: the cluster's default class",
 }
 const version = {
   path: 'managed.version',
   label: 'Version',
   help: 'Leave empty for the default. A running service keeps its version until you change it.',
+}
+const versionForms: Record<string, string> = {
+  postgres: 'MAJOR.MINOR, such as 17.12. ',
+  redis: 'MAJOR.MINOR.PATCH, such as 7.2.16. ',
+  meilisearch: 'MAJOR.MINOR.PATCH. ',
 }
 const policy = {
   path: 'deletionPolicy',
@@ -149,7 +154,7 @@ export function specFields({ kind, services, current, archives = {} }: FormConte
 
   const scales = kind === 'redis' ? draft.type === 'replication' : kind !== 'meilisearch'
   const managed = [
-    { ...version, placeholder: current?.status.datastore?.version },
+    { ...version, help: (versionForms[kind] ?? '') + version.help, placeholder: current?.status.datastore?.version },
     ...(scales ? [instances] : []),
     storage,
     storageClass,
