@@ -851,6 +851,10 @@ components:
           description: Set on a dry run if the next entry is the same request by the
             same caller, without the dry run.
           type: boolean
+        target:
+          description: 'What the request is about, for people: an addon, a service
+            as KIND/NAME, a user''s name, or else the resource.'
+          type: string
         time:
           format: date-time
           type: string
@@ -16394,6 +16398,17 @@ paths:
           or capabilities/NAME.'
         in: query
         name: resource
+        schema:
+          type: string
+      - description: Only list entries whose addon, caller or affected user contains
+          this text, or whose service or capability starts with it.
+        in: query
+        name: search
+        schema:
+          type: string
+      - description: Set to false to omit dry runs.
+        in: query
+        name: dryRuns
         schema:
           type: string
       - description: Only list entries older than this id. Pass the value of the next

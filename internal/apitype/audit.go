@@ -30,6 +30,8 @@ type AuditEntry struct {
 	// The operation in words, such as "install addon".
 	Action string `json:"action,omitempty"`
 	Addon  string `json:"addon,omitempty"`
+	// What the request is about, for people: an addon, a service as KIND/NAME, a user's name, or else the resource.
+	Target string `json:"target,omitempty"`
 	// One of done, replayed (an idempotent retry), refused (nothing changed), forbidden, dry-run, failed (possibly
 	// applied in part) or begun (in progress or interrupted).
 	Outcome string `json:"outcome"`

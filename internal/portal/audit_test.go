@@ -125,7 +125,8 @@ func TestAudit_LifecycleOmitsValues(t *testing.T) {
 	}
 	entry := func(verb, outcome, code string, status int, before, after *apitype.AuditState, changed ...string) apitype.AuditEntry {
 		return apitype.AuditEntry{
-			Subject: "5f0c", Client: "zae", User: "admin", Verb: verb, Action: actions[verb], Addon: "example", Outcome: outcome, Code: code, Status: status,
+			Subject: "5f0c", Client: "zae", User: "admin", Verb: verb, Action: actions[verb], Addon: "example", Target: "example",
+			Outcome: outcome, Code: code, Status: status,
 			AuditChanges: apitype.AuditChanges{Before: before, After: after, Changed: changed},
 		}
 	}
@@ -282,6 +283,32 @@ func TestAudit_FiltersByResource(t *testing.T) {
 	for _, resource := range []string{"", "main", "services/postgres/%25", "capabilities/a_b"} {
 		b.expectProblem(b.do(http.MethodGet, apitype.PathAudit+"?resource="+resource, nil), http.StatusBadRequest, "malformed")
 	}
+}
+
+func TestAudit_Search(t *testing.T) {
+	t.Parallel()
+	b := newFixture(t, withDatabase(t, postgrestest.URL(t)))
+	for _, path := range []string{"/services/postgres/main", "/services/redis/main?dryRun=true", "/addon-charts/example"} {
+		b.do(http.MethodDelete, "/api/portal"+path, nil)
+	}
+	for query, want := range map[string]string{
+		"search=postgres/main":          "postgres/main",
+		"search=services/postgres/main": "postgres/main",
+		"search=Main":                   "redis/main postgres/main",
+		"search=main&dryRuns=false":     "postgres/main",
+		"search=xam":                    "example",
+		"search=ADMIN&dryRuns=true":     "example redis/main postgres/main",
+		"search=%25":                    "",
+	} {
+		var targets []string
+		for _, e := range b.audit("?" + query).Entries {
+			targets = append(targets, e.Target)
+		}
+		if got := strings.Join(targets, " "); got != want {
+			t.Errorf("%s: got %q, want %q", query, got, want)
+		}
+	}
+	b.expectProblem(b.do(http.MethodGet, apitype.PathAudit+"?dryRuns=no", nil), http.StatusBadRequest, "malformed")
 }
 
 func TestAudit_Retention(t *testing.T) {

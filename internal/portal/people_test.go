@@ -12,6 +12,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -154,7 +155,11 @@ func TestPeople_AdminEndsAccess(t *testing.T) {
 	h.patchUser("1", `{"blocked": false}`)
 	h.expectMe(bearer(h.refreshed(token)), http.StatusUnauthorized)
 	h.expectName(h.deviceToken("1", "alice"), "alice")
-	h.expectAudited("alice sign in wiki done", "admin end user sessions  done alice", "admin change user  done block alice", "alice sign in notes forbidden")
+	h.expectAudited("alice sign in wiki done", "admin end user sessions  done alice", "admin block user  done block alice", "alice sign in notes forbidden")
+	isBlock := func(e apitype.AuditEntry) bool { return e.Action == "block user" && e.Target == "alice" }
+	if found := h.audit("?search=Alic").Entries; !slices.ContainsFunc(found, isBlock) {
+		t.Errorf("a search for alice lacks her block: %+v", found)
+	}
 }
 
 func TestPeople_ChangeOfProvider(t *testing.T) {

@@ -200,6 +200,8 @@ func (s *Server) coreRoutes() []route {
 			query: []parameter{
 				{"addon", "Only list entries for this addon."},
 				{"resource", "Only list entries for this service or capability: services/KIND/NAME or capabilities/NAME."},
+				{"search", "Only list entries whose addon, caller or affected user contains this text, or whose service or capability starts with it."},
+				{"dryRuns", "Set to false to omit dry runs."},
 				{"before", "Only list entries older than this id. Pass the value of the next field from the previous page."},
 				{"limit", "Maximum number of entries, from 1 to 1000. Defaults to 100."},
 			},

@@ -5,19 +5,14 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"fmt"
 	"log/slog"
 	"net/http"
-	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/base/lazy"
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/portal/auth"
 	"zaentrum.io/zae/internal/portal/httpx"
@@ -33,8 +28,7 @@ const (
 	// userEventsPerEntry is how many of users' own events count as one of those entries.
 	userEventsPerEntry = 25
 	// maxPaths limits each list of paths in an entry.
-	maxPaths                     = 200
-	maxPageSize, defaultPageSize = 1000, 100
+	maxPaths = 200
 )
 
 // Limits configures retention.
@@ -53,6 +47,8 @@ type Logger struct {
 	// StoreTimeout keeps a hung database from delaying a write for long.
 	StoreTimeout time.Duration
 	Limits       Limits
+	// NameOf returns the name by which the list shows a user.
+	NameOf func(*store.User) string
 
 	count, userEvents atomic.Int64
 	// recent holds the notices that are not repeated yet.
@@ -253,81 +249,3 @@ func (n *Entry) SetRollback(revision int64) { n.changes.RollbackTo = revision }
 
 // SetDryRun marks the request as a dry run.
 func (n *Entry) SetDryRun() { n.dryRun = true }
-
-var resourcePattern = lazy.Regexp(`^(services/[a-z]+|capabilities|users)/[a-z0-9-]+$`)
-
-// List serves GET /api/portal/audit.
-func (a *Logger) List(c *httpx.Call, _ httpx.Empty) (apitype.Audit, error) {
-	out := apitype.Audit{Entries: []apitype.AuditEntry{}}
-	if err := httpx.CheckQuery(c.Request, "addon", "resource", "before", "limit"); err != nil {
-		return out, err
-	}
-
-	query := c.Request.URL.Query()
-	before, err := httpx.PositiveParam(query, "before", 0, 1<<53)
-	if err != nil {
-		return out, err
-	}
-
-	limit, err := httpx.PositiveParam(query, "limit", defaultPageSize, maxPageSize)
-	if err != nil {
-		return out, err
-	}
-
-	addon := query.Get("addon")
-	if query.Has("addon") && !httpx.ValidName(addon) {
-		return out, httpx.Malformed("parameter addon is not a valid addon name")
-	}
-
-	resource := query.Get("resource")
-	if query.Has("resource") && !resourcePattern().MatchString(resource) {
-		return out, httpx.Malformed("parameter resource must be services/KIND/NAME, capabilities/NAME or users/ID")
-	}
-
-	all, err := a.Store.Audit(c.Ctx, store.AuditQuery{Addon: addon, Resource: resource, Before: before, Limit: int(limit) + 1})
-	if err != nil {
-		return out, err
-	}
-	if len(all) > int(limit) {
-		all = all[:limit]
-		out.Next = all[limit-1].ID
-	}
-
-	for _, e := range all {
-		wire := apitype.AuditEntry{
-			ID:      e.ID,
-			Time:    metav1.NewTime(e.At),
-			Subject: e.Subject,
-			Client:  e.Client,
-			User:    e.Username,
-			Verb:    e.Verb,
-			Addon:   e.Addon,
-			Outcome: string(e.Outcome),
-			Code:    e.Code,
-			Status:  e.Status,
-			Trace:   e.Trace,
-		}
-
-		if err := json.Unmarshal(e.Changes, &wire.AuditChanges); err != nil {
-			return out, fmt.Errorf("cannot decode the changes of audit entry %d", e.ID)
-		}
-
-		wire.Action = actionOf(wire)
-		wire.Summary = summarize(wire)
-		if n := len(out.Entries); n > 0 {
-			wire.Superseded = isDryRunOf(wire, out.Entries[n-1])
-		}
-
-		out.Entries = append(out.Entries, wire)
-	}
-
-	return out, nil
-}
-
-// isDryRunOf reports whether e only planned the change to a service or capability that next requests.
-func isDryRunOf(e, next apitype.AuditEntry) bool {
-	planned := e.Outcome == string(store.AuditDryRun) && e.Code == "" && next.Outcome != e.Outcome
-	sameCaller := e.Subject == next.Subject && e.Client == next.Client
-	sameChange := e.Resource != "" && e.Resource == next.Resource && e.Verb == next.Verb && slices.Equal(e.Changed, next.Changed)
-	return planned && sameCaller && sameChange
-}

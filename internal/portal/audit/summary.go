@@ -26,6 +26,10 @@ func actionOf(e apitype.AuditEntry) string {
 	if e.Verb == "createAddonChart" && e.Before != nil { // it also replaces an addon
 		return SpellOut("patchAddonChart")
 	}
+	change, _, _ := strings.Cut(e.Note, " ")
+	if e.Verb == "patchUser" && (change == "block" || change == "unblock") {
+		return change + " user"
+	}
 	return cmp.Or(taskRequests[e.Verb], SpellOut(e.Verb))
 }
 

@@ -62,6 +62,11 @@ type AuditQuery struct {
 	Addon string
 	// Resource optionally filters by apitype.AuditChanges.Resource. It must consist of letters, digits, '-' and '/'.
 	Resource string
+	// Search optionally selects the entries whose addon or caller contains this text, in any case, and those whose resource
+	// starts with one of SearchResources.
+	Search          string
+	SearchResources []string
+	SkipDryRuns     bool
 	// Before optionally selects entries with a lower id.
 	Before int64
 	// Verb and Since optionally select the entries of one operation, and those after a time.
@@ -111,6 +116,20 @@ func (s *sqlStore) Audit(ctx context.Context, q AuditQuery) ([]AuditEntry, error
 		where = append(where, fmt.Sprintf("addon = '' AND changes LIKE $%d", len(args)))
 	}
 
+	if q.Search != "" {
+		args = append(args, "%"+escapeLike(q.Search)+"%")
+		matches := []string{fmt.Sprintf("LOWER(addon) LIKE LOWER($%[1]d) ESCAPE '!' OR LOWER(username) LIKE LOWER($%[1]d) ESCAPE '!'", len(args))}
+		for _, prefix := range q.SearchResources {
+			args = append(args, `%"resource":"`+escapeLike(prefix)+"%")
+			matches = append(matches, fmt.Sprintf("changes LIKE $%d ESCAPE '!'", len(args)))
+		}
+		where = append(where, "("+strings.Join(matches, " OR ")+")")
+	}
+
+	if q.SkipDryRuns {
+		args = append(args, string(AuditDryRun))
+		where = append(where, fmt.Sprintf("outcome <> $%d", len(args)))
+	}
 	if q.Verb != "" {
 		args = append(args, q.Verb)
 		where = append(where, fmt.Sprintf("verb = $%d", len(args)))

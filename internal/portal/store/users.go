@@ -90,9 +90,14 @@ func (s *sqlStore) UserByName(ctx context.Context, name string) (*User, error) {
 }
 
 func (s *sqlStore) SearchUsers(ctx context.Context, text string, offset, limit int) ([]User, error) {
-	pattern := "%" + strings.NewReplacer("!", "!!", "%", "!%", "_", "!_").Replace(FoldName(text)) + "%"
+	pattern := "%" + escapeLike(FoldName(text)) + "%"
 	const where = "issuer <> '' AND search LIKE $1 ESCAPE '!' ORDER BY search, id LIMIT $2 OFFSET $3"
 	return rowsOf(ctx, s, selectUsers+where, scanUser, pattern, limit, offset)
+}
+
+// escapeLike quotes text for a LIKE pattern whose escape character is '!'.
+func escapeLike(text string) string {
+	return strings.NewReplacer("!", "!!", "%", "!%", "_", "!_").Replace(text)
 }
 
 func (s *sqlStore) AllUsers(ctx context.Context) ([]User, error) {

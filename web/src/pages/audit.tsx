@@ -2,7 +2,7 @@ import { useCallback, useState } from 'react'
 import type { AuditEntry } from '../api/types'
 import { useDebounced, useFetch } from '../flow/watch'
 import { useServices } from '../services'
-import { Ago, Badge, Button, Card, Table, TextInput, useNow, type Tone } from '../ui'
+import { Ago, Badge, Button, Card, Checkbox, Table, TextInput, useNow, type Tone } from '../ui'
 import { capitalize, sanitize } from '../ui/text'
 import { PageHeader } from './common'
 import { Loaded } from './loaded'
@@ -12,7 +12,8 @@ const pageSize = 50
 /** Shows who changed what, newest first. */
 export default function AuditPage() {
   const [typed, setTyped] = useState('')
-  const addon = useDebounced(typed.trim())
+  const search = useDebounced(typed.trim())
+  const [dryRuns, setDryRuns] = useState(false)
   return (
     <>
       <PageHeader
@@ -20,21 +21,22 @@ export default function AuditPage() {
         pageKey="audit"
         sub="Changes and reads of logs, newest first. Values are never recorded."
       />
-      <div className="narrow">
+      <div className="narrow stack tight">
         <TextInput
           type="search"
-          label="Addon"
-          placeholder="All addons and services"
+          label="Search"
+          placeholder="Addon, service or person"
           value={typed}
           onChange={(e) => setTyped(e.target.value)}
         />
+        <Checkbox label="Show dry runs" checked={dryRuns} onChange={(e) => setDryRuns(e.target.checked)} />
       </div>
-      <Entries key={addon} addon={addon} />
+      <Entries key={`${dryRuns} ${search}`} search={search} dryRuns={dryRuns} />
     </>
   )
 }
 
-function Entries({ addon }: { addon: string }) {
+function Entries({ search, dryRuns }: { search: string; dryRuns: boolean }) {
   const { api } = useServices()
   const now = useNow(15_000)
   /** The cursor of each page after the first, up to the current one. */
@@ -44,22 +46,25 @@ function Entries({ addon }: { addon: string }) {
     useCallback(
       (signal: AbortSignal) =>
         api.audit(
-          { limit: String(pageSize), ...(addon ? { addon } : {}), ...(before ? { before: String(before) } : {}) },
+          { limit: String(pageSize), search, dryRuns: String(dryRuns), ...(before ? { before: String(before) } : {}) },
           signal,
         ),
-      [api, addon, before],
+      [api, search, dryRuns, before],
     ),
   )
   const columns = {
     Time: (e: AuditEntry) => <Ago at={e.time} now={now} />,
     User: (e: AuditEntry) => <span title={`${e.subject} (${e.client})`}>{sanitize(e.user || e.subject)}</span>,
     Action: (e: AuditEntry) => <span className="nowrap">{actionOf(e)}</span>,
-    Target: (e: AuditEntry) => sanitize(e.addon ?? e.resource ?? '–'),
-    Outcome: (e: AuditEntry) => (
-      <Badge plain tone={tones[e.outcome]}>
-        {capitalize(e.outcome)}
-      </Badge>
-    ),
+    Target: (e: AuditEntry) => sanitize(e.target ?? '–'),
+    Outcome: (e: AuditEntry) =>
+      e.outcome === 'dry-run' ? (
+        <span className="faint nowrap">Dry run</span>
+      ) : (
+        <Badge plain tone={tones[e.outcome]}>
+          {capitalize(e.outcome)}
+        </Badge>
+      ),
     Details: (e: AuditEntry) => <span className="wrap-anywhere">{detailsOf(e) || '–'}</span>,
   }
   return (

@@ -1,9 +1,9 @@
-import { screen, waitFor } from '@testing-library/react'
+import { fireEvent, screen, waitFor } from '@testing-library/react'
 import { beforeEach, expect, it } from 'vitest'
 import type { Route } from '../router'
 import { fakeClock } from '../testing/clock'
 import { FakeServer, json, pending } from '../testing/fake-server'
-import { click, visit } from '../testing/visit'
+import { click, fill, visit } from '../testing/visit'
 
 let server: FakeServer
 
@@ -63,7 +63,7 @@ it('pages through the audit log', async () => {
     subject: 's',
     client: 'c',
     user: 'ada',
-    addon: 'notes',
+    target: 'notes',
     outcome: 'done',
   }
   const newest = {
@@ -85,8 +85,18 @@ it('pages through the audit log', async () => {
   await screen.findByText('Change addon')
 })
 
+it('searches the audit log, without dry runs unless they are asked for', async () => {
+  server.always('GET /audit', () => json({ entries: [] }))
+  const lastQuery = () => server.requests.filter((r) => r.path === '/audit').at(-1)?.query
+  visit(server, { page: 'audit' })
+  await fill('Search', 'postgres/main')
+  await waitFor(() => expect(lastQuery()).toBe('?limit=50&search=postgres%2Fmain&dryRuns=false'))
+  fireEvent.click(screen.getByLabelText('Show dry runs'))
+  await waitFor(() => expect(lastQuery()).toBe('?limit=50&search=postgres%2Fmain&dryRuns=true'))
+})
+
 it('calls the second step of a change Apply change', async () => {
-  const entry = { id: 1, time: new Date().toISOString(), subject: 's', client: 'c', addon: 'notes', outcome: 'done' }
+  const entry = { id: 1, time: new Date().toISOString(), subject: 's', client: 'c', target: 'notes', outcome: 'done' }
   server.always('GET /audit', () =>
     json({ entries: [{ ...entry, verb: 'installAddonChart', action: 'install addon' }] }),
   )
