@@ -102,6 +102,9 @@ test('an open form creates no token after End all sign-ins, until the user signs
   await expiredDialog(v.page).waitFor({ state: 'detached' })
   await v.button('Create').click()
   await expect.poll(async () => (await admin()).tokens?.length, { timeout: 60_000 }).toBe(1)
+  await v.button('Done').click()
+  await waitVisible(v.button(/^Revoke late/))
+  await v.screenshot('tokens')
   await zae('token', 'revoke', 'late')
 })
 

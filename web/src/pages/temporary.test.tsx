@@ -59,15 +59,3 @@ describe('a temporary addon', () => {
     expect(instance.writes()).toEqual([['DELETE /addon-charts/branch?keepValues=false&generation=1', undefined]])
   })
 })
-
-it('creates a token for a prefix', async () => {
-  instance.always('GET /tokens', () => json({ tokens: [] }))
-  instance.always('POST /tokens', () => json({ name: 'ci', token: 'secret' }))
-  visit(instance, { page: 'tokens' })
-  await click('Create a token')
-  fireEvent.change(screen.getByLabelText('Name'), { target: { value: 'ci' } })
-  fireEvent.change(screen.getByLabelText('Addons'), { target: { value: 'shop-pr-*' } })
-  await click('Create')
-  await screen.findByText('ci is created')
-  expect(instance.writes()).toEqual([['POST /tokens', { name: 'ci', role: 'admin', days: 90, addons: ['shop-pr-*'] }]])
-})

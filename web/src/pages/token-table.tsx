@@ -2,9 +2,11 @@ import type { Token } from '../api/types'
 import { Ago, Table, useNow } from '../ui'
 import { capitalize } from '../ui/text'
 
+export const roleOf = (t: Token) => capitalize(t.role) + (t.addons ? ` of ${t.addons.join(', ')}` : '')
+
 /** The columns that show what depends on a token. */
 export const usageColumns = (now: number) => ({
-  Role: (t: Token) => capitalize(t.role) + (t.addons ? ` of ${t.addons.join(', ')}` : ''),
+  Role: roleOf,
   Used: (t: Token) => (t.usedAt ? <Ago at={t.usedAt} now={now} /> : 'Never'),
 })
 

@@ -3,12 +3,12 @@ import type { Token } from '../api/types'
 import { useAction } from '../flow/action'
 import { useFetch } from '../flow/watch'
 import { useServices } from '../services'
-import { Button, Card, Dialog, Select, Table, TextInput, useNow } from '../ui'
+import { Ago, Button, Card, Dialog, Facts, Table, useNow } from '../ui'
 import { capitalize, sanitize } from '../ui/text'
 import { ErrorNotice, PageHeader } from './common'
+import { CreateTokenDialog } from './create-token'
 import { Loaded } from './loaded'
-import { SecretDialog } from './secret-dialog'
-import { usageColumns } from './token-table'
+import { roleOf, usageColumns } from './token-table'
 
 /** Lists, creates and revokes the API tokens of scripts. */
 export default function TokensPage() {
@@ -23,14 +23,16 @@ export default function TokensPage() {
     Name: (t: Token) => (
       <>
         {t.name}
+        <p className="faint mono">{t.id}</p>
         {t.problem ? <p className="small warn-text">{capitalize(t.problem)}</p> : null}
       </>
     ),
     Owner: (t: Token) => sanitize(t.owner),
     ...usageColumns(now),
+    Created: (t: Token) => <Ago at={t.createdAt} now={now} />,
     Expires: (t: Token) => new Date(t.expiresAt).toLocaleDateString(),
     Actions: (t: Token) => (
-      <Button small aria-label={`Revoke ${t.name}`} onClick={() => setDialog(t)}>
+      <Button small aria-label={`Revoke ${t.name} (${t.id})`} onClick={() => setDialog(t)}>
         Revoke
       </Button>
     ),
@@ -59,71 +61,9 @@ export default function TokensPage() {
           </Card>
         )}
       </Loaded>
-      {dialog === 'create' ? <CreateDialog onClose={close} /> : null}
+      {dialog === 'create' ? <CreateTokenDialog onClose={close} /> : null}
       {typeof dialog === 'object' ? <RevokeDialog token={dialog} onClose={close} /> : null}
     </>
-  )
-}
-
-function CreateDialog({ onClose }: { onClose: () => void }) {
-  const { api } = useServices()
-  const { run, error, disabledReason: busy } = useAction()
-  const [name, setName] = useState('')
-  const [role, setRole] = useState('admin')
-  const [addons, setAddons] = useState('')
-  const [days, setDays] = useState(90)
-  const [created, setCreated] = useState<Token>()
-  if (created?.token) {
-    return (
-      <SecretDialog title={`${created.name} is created`} label="Token" secret={created.token} onClose={onClose}>
-        <p>Store it as a secret of your pipeline, and pass it in ZAE_TOKEN.</p>
-      </SecretDialog>
-    )
-  }
-  const create = () =>
-    run(
-      api.createToken({
-        name: name.trim(),
-        role,
-        days,
-        addons: role === 'admin' ? addons.split(/[\s,]+/).filter(Boolean) : [],
-      }),
-      setCreated,
-    )
-  const action = (
-    <Button variant="primary" disabledReason={busy ?? (name.trim() ? undefined : 'Name the token')} onClick={create}>
-      Create
-    </Button>
-  )
-  return (
-    <Dialog title="Create a token" busy={busy} onClose={onClose} actions={action}>
-      <TextInput
-        label="Name"
-        help="It appears in the audit log"
-        value={name}
-        onChange={(e) => setName(e.target.value)}
-      />
-      <Select label="Role" value={role} onChange={(e) => setRole(e.target.value)}>
-        <option value="admin">Admin</option>
-        <option value="viewer">Viewer</option>
-      </Select>
-      {role === 'admin' ? (
-        <TextInput
-          label="Addons"
-          help="The only addons that it may change, separated by commas. Leave empty for all. It can still make them public, and bind any service, such as another addon’s database. A prefix such as shop-pr-* covers the names that start with it, and binds only the services that it creates for a temporary addon."
-          value={addons}
-          onChange={(e) => setAddons(e.target.value)}
-        />
-      ) : null}
-      <Select label="Expires after" value={days} onChange={(e) => setDays(Number(e.target.value))}>
-        {[7, 30, 90, 365].map((n) => (
-          <option key={n} value={n}>
-            {n} days
-          </option>
-        ))}
-      </Select>
-      {error ? <ErrorNotice error={error} /> : null}
-    </Dialog>
   )
 }
 
@@ -138,6 +78,15 @@ function RevokeDialog({ token, onClose }: { token: Token; onClose: () => void })
   return (
     <Dialog title={`Revoke ${token.name}?`} busy={busy} onClose={onClose} actions={action}>
       <p>Scripts that use it stop working.</p>
+      <Facts
+        facts={{
+          ID: <code>{token.id}</code>,
+          Owner: sanitize(token.owner),
+          Role: roleOf(token),
+          Created: new Date(token.createdAt).toLocaleString(),
+          Used: token.usedAt ? new Date(token.usedAt).toLocaleString() : 'Never',
+        }}
+      />
       {error ? <ErrorNotice error={error} /> : null}
     </Dialog>
   )
