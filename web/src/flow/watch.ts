@@ -206,10 +206,8 @@ export interface Fetched<T> {
   reload: () => void
 }
 
-const pollIntervalMs = 3000
-
 /** Like useFetch, but reloads shortly after each response while the tab is visible. */
-export function usePolled<T>(read: (signal: AbortSignal) => Promise<T>): Fetched<T> {
+export function usePolled<T>(read: (signal: AbortSignal) => Promise<T>, pollIntervalMs = 3000): Fetched<T> {
   const { doc, error, reload } = useFetch(read)
   useEvent(window, signedInAgain, reload)
   useEffect(() => {
@@ -221,6 +219,6 @@ export function usePolled<T>(read: (signal: AbortSignal) => Promise<T>): Fetched
     }
     let timer = setTimeout(tick, pollIntervalMs)
     return () => clearTimeout(timer)
-  }, [doc, error, reload])
+  }, [doc, error, reload, pollIntervalMs])
   return { doc, error, reload }
 }

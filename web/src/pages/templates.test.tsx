@@ -1,4 +1,4 @@
-import { fireEvent, screen } from '@testing-library/react'
+import { fireEvent, screen, waitFor } from '@testing-library/react'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { fakeClock } from '../testing/clock'
 import { FakeServer, json } from '../testing/fake-server'
@@ -79,13 +79,28 @@ describe('template instances', () => {
       'acme/app',
       '12 deletions waiting for approval',
       'Its data is kept',
-      'Withdrawn access may still work',
+      /^If you have withdrawn access/,
+      /^To cancel them, restore/,
       'Namespace/acme',
       'and 2 more',
       'tenant-0',
     ])
       await screen.findByText(text)
     expect(queries()).toEqual(['?q=&limit=100&parent=root'])
+    expect(document.querySelector('.notice')?.textContent).toMatch(/^root has failedForbidden/)
+  })
+
+  it('updates an instance and its children by itself', async () => {
+    let phase = 'Failed'
+    server = new FakeServer()
+    server.always('GET /template-instances/root', () => json({ name: 'root', phase, objects: 1, outputs: [] }))
+    server.always('GET /template-instances', () =>
+      json({ instances: [{ ...children[0], phase }], matched: 1, failed: 0 }),
+    )
+    visit(server, { page: 'template', name: 'root' })
+    await waitFor(() => expect(screen.getAllByText('Failed')).toHaveLength(2))
+    phase = 'Ready'
+    await waitFor(() => expect(screen.getAllByText('Ready')).toHaveLength(2))
   })
 
   it('lists the objects and random keys of an instance, without a routine message', async () => {

@@ -1,6 +1,6 @@
 import { useCallback, useState } from 'react'
 import type { TemplateInstance, TemplateInstanceSummary } from '../api/types'
-import { useDebounced, useFetch } from '../flow/watch'
+import { useDebounced, usePolled } from '../flow/watch'
 import { Link } from '../router'
 import { useServices } from '../services'
 import { Badge, Button, Card, count, Notice, Table, TextInput, type Tone, Facts } from '../ui'
@@ -9,6 +9,8 @@ import { PageHeader } from './common'
 import { Loaded } from './loaded'
 
 const pageSize = 100
+/** Each request makes the server list all instances. */
+const pollIntervalMs = 5000
 const tones: Record<string, Tone> = { Ready: 'good', Failed: 'bad', Planned: 'neutral' }
 
 /** Shows all template instances, or one instance with its children, objects and outputs. */
@@ -28,7 +30,10 @@ export default function TemplatesPage({ name }: { name: string | undefined }) {
 
 function InstancePage({ name }: { name: string }) {
   const { api } = useServices()
-  const instance = useFetch(useCallback((signal: AbortSignal) => api.templateInstance(name, signal), [api, name]))
+  const instance = usePolled(
+    useCallback((signal: AbortSignal) => api.templateInstance(name, signal), [api, name]),
+    pollIntervalMs,
+  )
   return (
     <>
       <PageHeader
@@ -40,7 +45,8 @@ function InstancePage({ name }: { name: string }) {
       <Loaded from={instance}>
         {(doc) => (
           <>
-            <Overview doc={doc} onRefresh={instance.reload} />
+            <Notices doc={doc} />
+            <Overview doc={doc} />
             <InstanceList key={name} title="Children" parent={name} />
             <Objects doc={doc} />
             <RandomFields doc={doc} />
@@ -52,14 +58,28 @@ function InstancePage({ name }: { name: string }) {
   )
 }
 
-function Overview({ doc, onRefresh }: { doc: TemplateInstance; onRefresh: () => void }) {
+const needsNotice = (doc: TemplateInstance) => doc.phase === 'Failed' || doc.accessRemains === true
+
+function Notices({ doc }: { doc: TemplateInstance }) {
+  const failed = doc.phase === 'Failed'
   return (
     <>
+      {needsNotice(doc) ? (
+        <Notice kind={failed ? 'bad' : 'warn'} title={failed ? `${doc.name} has failed` : `${doc.name} is waiting`}>
+          <p>{sentence(doc.message ?? '', doc.name)}</p>
+          {doc.accessRemains ? (
+            <p className="soft">
+              If you have withdrawn access in its source, that access may work until this is resolved.
+            </p>
+          ) : null}
+        </Notice>
+      ) : null}
       {doc.heldDeletions ? (
         <Notice kind="warn" title={`${count(doc.heldDeletions, 'deletion')} waiting for approval`}>
           <DataToDelete doc={doc} />
           <p>
-            To review them, run <code>{`zae template approve ${doc.name} --namespace ${doc.namespace}`}</code>
+            To cancel them, restore the instance’s source. To review and approve them, run{' '}
+            <code>{`zae template approve ${doc.name} --namespace ${doc.namespace}`}</code>
           </p>
         </Notice>
       ) : null}
@@ -69,23 +89,23 @@ function Overview({ doc, onRefresh }: { doc: TemplateInstance; onRefresh: () => 
           <p>To keep it, restore its source or suspend this instance.</p>
         </Notice>
       ) : null}
-      {doc.accessRemains ? (
-        <Notice kind="warn" title="Withdrawn access may still work">
-          <p>The message below gives the reason.</p>
-        </Notice>
-      ) : null}
-      <Card title="Overview" aside={<Refresh onClick={onRefresh} />}>
-        <Facts
-          facts={{
-            Template: doc.template,
-            Parent: doc.parent && instanceLink(doc.parent),
-            Objects: String(doc.objects),
-            'If deleted': describeDeletion(doc),
-            Message: message(doc),
-          }}
-        />
-      </Card>
     </>
+  )
+}
+
+function Overview({ doc }: { doc: TemplateInstance }) {
+  return (
+    <Card title="Overview">
+      <Facts
+        facts={{
+          Template: doc.template,
+          Parent: doc.parent && instanceLink(doc.parent),
+          Objects: String(doc.objects),
+          'If deleted': describeDeletion(doc),
+          Message: !needsNotice(doc) && message(doc),
+        }}
+      />
+    </Card>
   )
 }
 
@@ -241,12 +261,13 @@ function InstanceList({ title, parent }: { title: string; parent?: string }) {
   const q = useDebounced(typed ?? '')
   const [expanded, setExpanded] = useState({ q, limit: pageSize })
   const limit = expanded.q === q ? expanded.limit : pageSize
-  const list = useFetch(
+  const list = usePolled(
     useCallback(
       (signal: AbortSignal) =>
         api.templateInstances({ q, limit: String(limit), ...(parent ? { parent } : {}) }, signal),
       [api, q, limit, parent],
     ),
+    pollIntervalMs,
   )
   const childless = parent !== undefined && typed === undefined && list.doc?.matched === 0
   if (childless) return null
@@ -255,7 +276,6 @@ function InstanceList({ title, parent }: { title: string; parent?: string }) {
       {({ instances, matched, failed }) => (
         <Card
           title={title}
-          aside={<Refresh onClick={list.reload} />}
           foot={
             instances.length < matched && (
               <Button onClick={() => setExpanded({ q, limit: limit + pageSize })}>Show more</Button>
@@ -299,14 +319,6 @@ function InstanceState({ instance }: { instance: TemplateInstanceSummary }) {
 
 function countChildren(n: number) {
   return n === 1 ? '1 child' : `${n} children`
-}
-
-function Refresh({ onClick }: { onClick: () => void }) {
-  return (
-    <Button small variant="quiet" icon="again" onClick={onClick}>
-      Refresh
-    </Button>
-  )
 }
 
 /** An instance in another namespace has no page. */
