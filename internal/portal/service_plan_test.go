@@ -85,3 +85,22 @@ func TestServicePlan_NamesTheRefusedField(t *testing.T) {
 		}
 	}
 }
+
+func TestServicePlan_WarnsThatArgoCDRevertsAChange(t *testing.T) {
+	t.Parallel()
+	b := newServicesFixture(t)
+	b.changeService("POST", apitype.PathServices, `{"kind":"postgres","name":"main"}`, 202)
+	warnings := func() string {
+		return fmt.Sprint(b.changeService("PATCH", mainPath+"?dryRun=true", `{"spec":{"managed":{"instances":2}}}`, 200).Plan.Warnings)
+	}
+	if got := warnings(); strings.Contains(got, "managed by") {
+		t.Errorf("without Argo CD, got the warnings %s", got)
+	}
+
+	p := b.postgres()
+	p.Annotations = map[string]string{"argocd.argoproj.io/tracking-id": "apps:services.zaentrum.io/PostgresCluster:" + b.namespace + "/main"}
+	b.must(b.cluster.Update(t.Context(), p))
+	if got := warnings(); !strings.Contains(got, "is managed by Argo CD, which can revert this change") {
+		t.Errorf("got the warnings %s", got)
+	}
+}

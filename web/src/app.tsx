@@ -22,7 +22,7 @@ import { ErrorBoundary } from './error-boundary'
 import { DraftProvider } from './flow/draft-context'
 import { base, currentAddress, pathOf, RouterProvider, useRouter, type Route } from './router'
 import { ServicesContext, useServices, type Flash } from './services'
-import { Shell } from './shell'
+import { Shell, tabOf } from './shell'
 import { PageHeader, backToList } from './pages/common'
 import type { Denied } from './pages/home'
 import { ListPage } from './pages/list'
@@ -285,13 +285,14 @@ function Settings({
   }, [])
 
   const flash = useCallback((f: Flash) => setFlashes((all) => [...all.slice(-2), f]), [])
-  // Flash messages survive exactly one navigation.
+  // Flash messages survive exactly one navigation, and only within their tab.
   const { route } = useRouter()
   const [lastRoute, setLastRoute] = useState(route)
   const [shownFlashes, setShownFlashes] = useState<Flash[]>([])
   if (lastRoute !== route) {
     setLastRoute(route)
-    setFlashes((all) => all.filter((f) => !shownFlashes.includes(f)))
+    const sameTab = tabOf(route) === tabOf(lastRoute)
+    setFlashes((all) => all.filter((f) => sameTab && !shownFlashes.includes(f)))
     setShownFlashes(flashes)
   }
   const appsDomain = availability?.appsDomain

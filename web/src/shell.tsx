@@ -105,7 +105,7 @@ const tabs = {
 type Tab = keyof typeof tabs
 
 /** The tab of each page. All other pages belong to the addons. */
-const tabOf: Partial<Record<Route['page'], Tab>> = {
+const tabsByPage: Partial<Record<Route['page'], Tab>> = {
   services: 'services',
   service: 'services',
   'create-service': 'services',
@@ -118,6 +118,8 @@ const tabOf: Partial<Record<Route['page'], Tab>> = {
   rules: 'rules',
   rule: 'rules',
 }
+
+export const tabOf = (route: Route): Tab => tabsByPage[route.page] ?? 'list'
 
 /** Reports whether the server has an optional feature. Any error but `unavailable` is left for its page to show. */
 function useFeature(probe: (signal: AbortSignal) => Promise<unknown>): boolean {
@@ -133,7 +135,7 @@ function Tabs() {
   const templates = useFeature(
     useCallback((signal: AbortSignal) => api.templateInstances({ limit: '1' }, signal), [api]),
   )
-  const current = tabOf[useRouter().route.page] ?? 'list'
+  const current = tabOf(useRouter().route)
   const optional: Partial<Record<Tab, boolean>> = {
     services,
     templates,

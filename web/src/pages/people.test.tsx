@@ -1,7 +1,7 @@
-import { screen, waitFor, within } from '@testing-library/react'
+import { fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import { FakeServer, json } from '../testing/fake-server'
-import { click, fill, visit } from '../testing/visit'
+import { click, fill, visit, waitForPage } from '../testing/visit'
 
 it.each([
   ['active', ['Block', 'Change roles', 'Close', 'End all sign-ins', 'Remove', 'Reset password']],
@@ -18,6 +18,7 @@ async function manage(person: object, laterChange: object = {}) {
   const listed = { id: '1', subject: 'user', status: 'active', hasPassword: true, sessions: [] }
   let user = { ...listed, ...person }
   server.always('GET /users/1', () => json(user))
+  server.always('PATCH /users/1', () => json(user))
   server.always('GET /users', () => json({ users: [listed], adminRole: 'admin', viewerRole: 'viewer' }))
   server.always('DELETE /users/1/sessions', () => json({ ended: 0, accessEnded: { remaining: ['1 password'] } }))
   visit(server, { page: 'people' })
@@ -81,4 +82,15 @@ it('confirms a block that follows a sign-out', async () => {
   expect(written()).toHaveLength(1)
   await click('Block')
   await waitFor(() => expect(written().at(-1)).toEqual({ blocked: true }))
+})
+
+it('leaves the message about a change in its tab', async () => {
+  const message = () => screen.queryByText('Applications now see sam')
+  await manage({})
+  await fill('Name in applications', 'sam')
+  await click('Set name')
+  await waitFor(() => expect(message()).not.toBeNull())
+  fireEvent.click(screen.getByRole('link', { name: 'Rules' }))
+  await waitForPage('Rules')
+  expect(message()).toBeNull()
 })

@@ -2,7 +2,7 @@ import { useCallback, useState } from 'react'
 import type { WriteMode } from '../../api/client'
 import type { Service, Values } from '../../api/types'
 import { serviceId, type ServiceRef } from '../../flow/binding'
-import { usePolled } from '../../flow/watch'
+import { useFetch, usePolled } from '../../flow/watch'
 import { useRouter } from '../../router'
 import { useServices } from '../../services'
 import { Button, Card, Facts, Notice } from '../../ui'
@@ -12,6 +12,7 @@ import { Loaded } from '../loaded'
 import { BackupsCard, LastBackup } from './backups'
 import { backToServices, CapabilityTable, Consumers, problemsOf, ServicePhase } from './common'
 import { PatchDialog, PlanDialog } from './plan-dialog'
+import { PrunedNotice } from './pruned'
 
 /** Shows a service's datastore, consumers and operators. */
 export default function ServicePage({ kind, name }: ServiceRef) {
@@ -19,6 +20,9 @@ export default function ServicePage({ kind, name }: ServiceRef) {
   const id = serviceId({ kind, name })
   const service = usePolled(useCallback((signal: AbortSignal) => api.service(kind, name, signal), [api, kind, name]))
   const current = service.error ? undefined : service.doc
+  const missing = service.error?.status === 404
+  const list = useFetch(missing ? api.services : undefined)
+  const pruned = missing ? list.doc?.kept?.find((kept) => kept.service === id) : undefined
   return (
     <>
       <PageHeader
@@ -27,9 +31,9 @@ export default function ServicePage({ kind, name }: ServiceRef) {
         back={backToServices}
         badge={current && <ServicePhase service={current} />}
       >
-        {isAdmin && service.doc && service.error?.status !== 404 ? <Actions service={service.doc} /> : null}
+        {isAdmin && service.doc && !missing ? <Actions service={service.doc} /> : null}
       </PageHeader>
-      <Loaded from={service}>{(doc) => <Details service={doc} />}</Loaded>
+      {pruned ? <PrunedNotice pruned={pruned} /> : <Loaded from={service}>{(doc) => <Details service={doc} />}</Loaded>}
     </>
   )
 }

@@ -1,14 +1,15 @@
-import type { PrunedService, Service } from '../../api/types'
+import type { Service } from '../../api/types'
 import { serviceId } from '../../flow/binding'
 import { usePolled } from '../../flow/watch'
 import { Link, useRouter } from '../../router'
 import { useServices } from '../../services'
-import { Button, Card, Notice, Table } from '../../ui'
+import { Button, Card, Table } from '../../ui'
 import { capitalize, sentence } from '../../ui/text'
 import { PageHeader } from '../common'
 import { Loaded } from '../loaded'
 import { LastBackup } from './backups'
 import { CapabilityTable, Consumers, problemsOf, ServicePhase } from './common'
+import { PrunedNotice } from './pruned'
 
 const columns = {
   Service: (s: Service) => <Link to={{ page: 'service', kind: s.kind, name: s.name }}>{serviceId(s)}</Link>,
@@ -43,46 +44,23 @@ export default function ServiceListPage() {
         {({ services, kept = [] }) => (
           <>
             {kept.map((pruned) => (
-              <Kept key={pruned.service} pruned={pruned} />
+              <PrunedNotice key={pruned.service} pruned={pruned} />
             ))}
-            <Card>
-              {services.length > 0 ? (
+            {services.length > 0 ? (
+              <Card>
                 <Table label="Services" rows={services} rowKey={serviceId} columns={columns} />
-              ) : (
+              </Card>
+            ) : null}
+            {services.length + kept.length === 0 ? (
+              <Card>
                 <p className="soft">No services yet. Create a database, then bind an addon to it.</p>
-              )}
-            </Card>
+              </Card>
+            ) : null}
             <Capabilities />
           </>
         )}
       </Loaded>
     </>
-  )
-}
-
-function Kept({ pruned: { service, datastores, usedBy, advice, deleteCommands } }: { pruned: PrunedService }) {
-  const { isAdmin } = useServices()
-  const { go } = useRouter()
-  return (
-    <Notice kind="warn" title={`${service} was pruned`}>
-      <p>{`zae keeps ${datastores?.join(', ') ?? 'its connection'}. To bring the service back, ${advice}.`}</p>
-      {isAdmin ? (
-        <p>
-          <Button onClick={() => go({ page: 'create-service', id: service })}>Bring back</Button>
-        </p>
-      ) : null}
-      {usedBy ? (
-        <p>
-          Still used by <Consumers ids={usedBy} />
-        </p>
-      ) : null}
-      <p>{`To delete what it left permanently, ${usedBy ? 'first remove or unbind its consumers, and then ' : ''}run:`}</p>
-      {deleteCommands.map((command) => (
-        <p key={command}>
-          <code>{command}</code>
-        </p>
-      ))}
-    </Notice>
   )
 }
 

@@ -16,11 +16,21 @@ import { Consumers } from './common'
 import { useAction } from '../../flow/action'
 
 const actions = {
-  create: { title: 'Create', button: 'Create service', outcome: 'is being created' },
-  update: { title: 'Change', button: 'Apply changes', outcome: 'is being updated' },
-  rotate: { title: 'Rotate the password of', button: 'Rotate password', outcome: 'is getting a new password' },
-  copy: { title: 'Copy the data of', button: 'Copy data', outcome: 'is copying its data' },
-  delete: { title: 'Delete', button: 'Delete service', outcome: 'is being deleted' },
+  create: { title: 'Create', button: 'Create service', outcome: 'is being created', request: 'The creation of' },
+  update: { title: 'Change', button: 'Apply changes', outcome: 'is being updated', request: 'A change to' },
+  rotate: {
+    title: 'Rotate the password of',
+    button: 'Rotate password',
+    outcome: 'is getting a new password',
+    request: 'A new password for',
+  },
+  copy: {
+    title: 'Copy the data of',
+    button: 'Copy data',
+    outcome: 'is copying its data',
+    request: 'A copy of the data of',
+  },
+  delete: { title: 'Delete', button: 'Delete service', outcome: 'is being deleted', request: 'The deletion of' },
 }
 
 interface Props {
@@ -46,7 +56,7 @@ export function PlanDialog({ action, id, send, next, onClose, onRefused }: Props
   }, [planned.error])
   const [typed, setTyped] = useState('')
   const { run, error, disabledReason } = useAction(id)
-  const { title, button, outcome } = actions[action]
+  const { title, button, outcome, request } = actions[action]
 
   const apply = async ({ confirm }: ServiceChange) => {
     await send({ confirm }).catch((err: unknown) => {
@@ -55,7 +65,8 @@ export function PlanDialog({ action, id, send, next, onClose, onRefused }: Props
       planned.reload()
       throw err
     })
-    flash({ kind: 'good', text: `${id} ${outcome}` })
+    // The message must stay true, whatever happens to the service next.
+    flash({ kind: 'info', text: `${request} ${id} was requested` })
     onClose()
   }
 

@@ -62,6 +62,7 @@ describe('services', () => {
     await screen.findByText('zae keeps Cluster/orchard. To bring the service back, restore its manifest.')
     expect(screen.getByText('addon/picker').getAttribute('href')).toMatch(/\/addon\/picker$/)
     expect(screen.getByText(command).tagName).toBe('CODE')
+    expect(screen.queryByText(/No services yet/)).toBeNull()
   })
 
   describe('a pruned service', () => {
@@ -85,6 +86,17 @@ describe('services', () => {
       expect(sent()).toEqual([
         { kind: 'postgres', name: 'ha', spec: { ...spec, managed: { instances: 2, storage: '5Gi' } } },
       ])
+    })
+
+    it('offers the way back on its own page', async () => {
+      server = new FakeServer()
+      server.always('GET /services/postgres/ha', () =>
+        problem(404, 'not-found', 'pruned', { hint: 'see: zae service list' }),
+      )
+      server.always('GET /services', () => listed())
+      visit(server, { page: 'service', kind: 'postgres', name: 'ha' })
+      await screen.findByRole('button', { name: 'Bring back' })
+      expect(screen.queryByText(/zae service list/)).toBeNull()
     })
 
     it('fills the form for its name, and removes the settings that are emptied', async () => {
