@@ -127,4 +127,13 @@ test('lists failed template instances first, searches them and shows outputs', a
   await waitVisible(row(v, /podsUsed .*acme-prod.* 0/))
   expect(await v.page.getByText(/Applied \d+ objects?$/).count()).toBe(0)
   await v.screenshot('instance')
+
+  await v.page.setViewportSize({ width: 360, height: 664 })
+  await v.go('/rules')
+  await waitVisible(v.link('Templates'))
+  const tabs = v.page.getByRole('navigation', { name: 'settings' }).getByRole('link')
+  expect(new Set(await tabs.evaluateAll((all) => all.map((tab) => tab.getBoundingClientRect().top))).size).toBe(1)
+  await v.expectInView(v.link('Rules'))
+  await v.checkPage()
+  await v.capture('rules')
 })

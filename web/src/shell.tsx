@@ -1,4 +1,4 @@
-import { useCallback, useRef, useState, type ReactNode } from 'react'
+import { useCallback, useEffect, useRef, useState, type ReactNode } from 'react'
 import type { ApiError } from './api/problem'
 import { useFetch } from './flow/watch'
 import { Link, useRouter, type Route } from './router'
@@ -33,14 +33,24 @@ export function Shell({ userName, onSignOut, flashes, onDismiss, error, onRetry,
   return (
     <Layout nav={nav} userName={userName} badge={isAdmin ? null : <Badge plain>Read-only</Badge>} onSignOut={onSignOut}>
       {flashes.map((f, i) => (
-        <div key={i} className="flash">
-          <Notice kind={f.kind} title={f.text} live>
-            {f.hint ? <p className="soft">{f.hint}</p> : null}
-          </Notice>
-          <button type="button" className="flash-close" onClick={() => onDismiss(f)} aria-label={`dismiss: ${f.text}`}>
-            <Icon name="close" />
-          </button>
-        </div>
+        <Notice
+          key={i}
+          kind={f.kind}
+          title={f.text}
+          live
+          actions={
+            <button
+              type="button"
+              className="flash-close"
+              onClick={() => onDismiss(f)}
+              aria-label={`dismiss: ${f.text}`}
+            >
+              <Icon name="close" />
+            </button>
+          }
+        >
+          {f.hint ? <p className="soft">{f.hint}</p> : null}
+        </Notice>
       ))}
       {error ? <ErrorNotice error={error} onRetry={onRetry} /> : null}
       {children}
@@ -48,7 +58,7 @@ export function Shell({ userName, onSignOut, flashes, onDismiss, error, onRetry,
   )
 }
 
-/** The header and offline banner, which the settings share with the home page. */
+/** The header and offline notice, which the settings share with the home page. */
 export function Layout({
   nav,
   badge,
@@ -83,8 +93,8 @@ export function Layout({
           </div>
         </div>
       </header>
-      <Offline />
       <main id="content" ref={main} tabIndex={-1} className="page stack wide">
+        <Offline />
         {children}
       </main>
     </>
@@ -143,8 +153,14 @@ function Tabs() {
     tokens: isAdmin,
   }
   const shown = (Object.keys(tabs) as Tab[]).filter((tab) => tab === current || optional[tab] !== false)
+  const nav = useRef<HTMLElement>(null)
+  // On a phone, the tabs scroll sideways.
+  useEffect(() => {
+    const tab = nav.current?.querySelector<HTMLElement>('[aria-current]')
+    if (nav.current && tab) nav.current.scrollLeft = tab.offsetLeft - nav.current.clientWidth / 2
+  }, [current, shown.length])
   return (
-    <nav aria-label="settings" className="tabs">
+    <nav ref={nav} aria-label="settings" className="tabs">
       {shown.map((page) => (
         <Link key={page} to={{ page }} aria-current={page === current ? 'true' : undefined}>
           {tabs[page]}
@@ -159,8 +175,10 @@ function Offline() {
   useEvent(window, 'online', () => setOnline(navigator.onLine))
   useEvent(window, 'offline', () => setOnline(navigator.onLine))
   return (
-    <div role="status" className={online ? 'sr-only' : 'offline'}>
-      {online ? '' : 'You are offline. This page may be out of date and will update when you reconnect.'}
+    <div role="status" className={online ? 'sr-only' : undefined}>
+      {online ? null : (
+        <Notice kind="warn" title="You are offline. This page may be out of date and will update when you reconnect." />
+      )}
     </div>
   )
 }

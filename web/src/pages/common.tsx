@@ -6,7 +6,7 @@ import { Link, usePage, type Route } from '../router'
 import { countMissingInputs } from '../flow/plan-errors'
 import { deployedHealth } from '../flow/last-change'
 import { useDelayedFlag } from '../flow/watch'
-import { Badge, Button, Icon, Notice, useAnnounce, type Tone } from '../ui'
+import { Badge, Button, Command, Icon, Notice, useAnnounce, type Tone } from '../ui'
 import { sentence } from '../ui/text'
 
 export const backToList = { to: { page: 'list' }, text: 'Addons' } as const
@@ -184,9 +184,8 @@ export function OperatorLagNotice({ doc }: { doc: AddonChart }) {
         The addon is at generation {doc.generation}, but the operator last observed {doc.observedGeneration}. It will
         catch up when the operator is available.
       </p>
-      <p className="soft">
-        To diagnose this, run <code>zae check</code>
-      </p>
+      <p className="soft">To diagnose this, run:</p>
+      <Command text="zae check" />
     </Notice>
   )
 }

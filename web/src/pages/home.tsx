@@ -7,7 +7,7 @@ import { openLink } from '../auth/addon-host'
 import { useFetch } from '../flow/watch'
 import { Link, usePage } from '../router'
 import { Layout } from '../shell'
-import { Badge, Button, Icon, Notice, useEvent } from '../ui'
+import { Badge, Button, Fold, Icon, Notice, useEvent } from '../ui'
 import { AppIcon } from '../ui/app-icon'
 import { capitalize, sanitize } from '../ui/text'
 import { Loaded } from './loaded'
@@ -71,11 +71,10 @@ export default function HomePage({ api, userName, denied, onSignOut, onSwitchUse
       {denied && !hasSettings ? (
         <Notice title="You do not have access to the settings">
           <p>Ask an admin for access, or sign in with another account.</p>
-          <details>
-            <summary>Details for admins</summary>
+          <Fold plain title="Details for admins">
             <p>{capitalize(denied.error.message)}</p>
             {denied.error.hint ? <p className="soft">{capitalize(denied.error.hint)}</p> : null}
-          </details>
+          </Fold>
           <div className="row">
             <Button small onClick={() => onSwitchUser(denied.address)}>
               Sign in as another user

@@ -305,7 +305,9 @@ describe('addon list', () => {
     instance.always('GET /addon-kept-objects', () => json({ objects }))
     visit(instance, { page: 'kept' })
     const command = await screen.findByText('kubectl -n apps delete secret keys')
-    expect(command.closest('p')?.textContent).toContain('The keys of wiki are deleted with postgres/wiki')
+    expect(command.closest('.command')?.previousSibling?.textContent).toContain(
+      'The keys of wiki are deleted with postgres/wiki',
+    )
     expect(screen.getByText('Revert the change after which notes no longer renders it')).toBeTruthy()
     expect(screen.queryByText('Add an addon named notes')).toBeNull()
   })

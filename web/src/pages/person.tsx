@@ -4,7 +4,7 @@ import type { Account, AccessEnded, User, UserSession } from '../api/types'
 import { useAction } from '../flow/action'
 import { useFetch } from '../flow/watch'
 import { useServices } from '../services'
-import { Badge, Button, Checkbox, Dialog, Facts, Notice, Table, TextInput, type Tone } from '../ui'
+import { Badge, Button, Checkbox, Command, Dialog, Facts, Notice, Table, TextInput, type Tone } from '../ui'
 import { capitalize, sanitize } from '../ui/text'
 import { AccessReport, TokenWarning } from './access-report'
 import { ErrorNotice } from './common'
@@ -145,10 +145,8 @@ export function PersonDialog({
       />
       {user.emailWithheld ? (
         <Notice kind="warn" title="Applications do not receive this email address, because another person had it first">
-          <p className="soft">
-            To pass it on, with the accounts that applications find by it, run{' '}
-            <code>zae user take-email {user.id}</code>.
-          </p>
+          <p className="soft">To pass it on, with the accounts that applications find by it, run:</p>
+          <Command text={`zae user take-email ${user.id}`} />
         </Notice>
       ) : null}
       {user.hasPassword && !removed ? (

@@ -24,7 +24,7 @@ it('finds a problem that changes no addon, and copies its command', async () => 
   await waitFor(() => expect(instance.requests.filter((r) => r.path === '/problems').length).toBe(2))
   instance.problems = [healthProblem('zae', 'zae-dex', { next: { text: 'Look', command: 'kubectl get pods' } })]
   await act(() => vi.advanceTimersByTimeAsync(30_000))
-  fireEvent.click(await screen.findByRole('button', { name: 'Copy command' }))
+  fireEvent.click(await screen.findByRole('button', { name: 'Copy', description: 'kubectl get pods' }))
   await screen.findByRole('button', { name: 'Copied' })
   expect(writeText).toHaveBeenCalledWith('kubectl get pods')
 })

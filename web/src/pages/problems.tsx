@@ -5,8 +5,8 @@ import { useAction } from '../flow/action'
 import { isInstallationNotice, isOutage, needsAction, nextPage, pageTakesStep } from '../flow/problems'
 import { Link, useRouter } from '../router'
 import { useServices } from '../services'
-import { Ago, Badge, Button, count, Icon, Notice, useNow } from '../ui'
-import { sanitize, sentence, withLocalTimes } from '../ui/text'
+import { Ago, Badge, Button, Command, count, Fold, Notice, useNow } from '../ui'
+import { sentence, withLocalTimes } from '../ui/text'
 import { useLifecycle } from './lifecycle'
 import './problems.css'
 
@@ -52,71 +52,80 @@ export function ProblemList({
 /** Shows a problem with its next step: a button if the page can take that step, and otherwise a command. */
 export function ProblemItem({ problem, onChanged }: Props) {
   const { isAdmin } = useServices()
-  const now = useNow(30_000)
-  const { object, summary, impact, detail, since, next, silencedUntil } = problem
+  const { object, summary } = problem
   const outage = isOutage(problem)
   const urgency = outage || problem.severity === 'failure' ? 'bad' : 'warn'
-  const look = needsAction(problem) ? urgency : 'info'
-  const needsCommand = !problem.toBackUp && !pageTakesStep(next)
-  if (isInstallationNotice(problem)) return <BackupsOff problem={problem} onChanged={onChanged} />
+  const kind = needsAction(problem) ? urgency : 'info'
+  const className = outage ? 'problem problem-outage' : 'problem'
+  const title = sentence(summary, object.name)
+  const permanent = isInstallationNotice(problem)
+  const silence = isAdmin ? <SilenceButton problem={problem} onChanged={onChanged} offerForever={permanent} /> : null
+  // Every new installation has this notice, so it takes one line until it is expanded.
+  if (permanent) {
+    return (
+      <Notice kind={kind} label={problem.id} className={className}>
+        <Fold plain title="Backups are off, so lost data cannot be restored">
+          <div className="problem-text">
+            <p>{title}</p>
+            <StepCommand next={problem.next} />
+            <div className="row tight">{silence}</div>
+          </div>
+        </Fold>
+      </Notice>
+    )
+  }
+  const actions = (
+    <>
+      <NextStep problem={problem} />
+      {silence}
+    </>
+  )
   return (
-    <div
-      className={`problem problem-${look} ${outage ? 'problem-outage' : 'small'}`}
-      role="group"
-      aria-label={problem.id}
-    >
-      <Icon name={look} />
+    <Notice kind={kind} label={problem.id} className={className} actions={actions}>
       <div className="problem-text">
         <p>
-          {outage ? <Badge plain>Outage</Badge> : null} <strong>{sentence(summary, object.name)}</strong>{' '}
+          {outage ? <Badge plain>Outage</Badge> : null} <strong>{title}</strong>{' '}
           <span className="small soft problem-time">
-            · began <Ago at={since} now={now} />
-            {silencedUntil ? ` · silenced until ${new Date(silencedUntil).toLocaleString()}` : ''}
+            <Since problem={problem} />
           </span>
         </p>
-        {impact ? <p className="small">{sentence(impact, object.name)}</p> : null}
-        {detail ? <p className="small soft">{sentence(withLocalTimes(detail), object.name)}</p> : null}
-        {needsCommand ? <Command next={next} /> : null}
-        {!next.action && (next.view === 'values' || next.view === 'upgrade') ? (
-          <p className="small soft">{next.text}</p>
-        ) : null}
+        <Explanation problem={problem} />
       </div>
-      <div className="row tight problem-actions">
-        {needsCommand && !next.view ? <CopyButton command={next.command} /> : <NextStep problem={problem} />}
-        {isAdmin ? <SilenceButton problem={problem} onChanged={onChanged} /> : null}
-      </div>
-    </div>
+    </Notice>
   )
 }
 
-/** Every new installation has this notice, so it takes one line until it is expanded. */
-function BackupsOff({ problem, onChanged }: Props) {
-  const { isAdmin } = useServices()
-  const { summary, next } = problem
-  const look = needsAction(problem) ? 'warn' : 'info'
+function Since({ problem: { since, silencedUntil } }: { problem: Shown }) {
+  const now = useNow(30_000)
   return (
-    <div className={`problem problem-${look} problem-permanent small`} role="group" aria-label={problem.id}>
-      <Icon name={look} />
-      <details>
-        <summary>Backups are off, so lost data cannot be restored</summary>
-        <div className="problem-text">
-          <p>{sentence(summary)}</p>
-          <Command next={next} />
-          <div className="row tight">
-            <CopyButton command={next.command} />
-            {isAdmin ? <SilenceButton problem={problem} onChanged={onChanged} offerForever /> : null}
-          </div>
-        </div>
-      </details>
-    </div>
+    <>
+      · began <Ago at={since} now={now} />
+      {silencedUntil ? ` · silenced until ${new Date(silencedUntil).toLocaleString()}` : ''}
+    </>
   )
 }
 
-function Command({ next }: Pick<HealthProblem, 'next'>) {
+function Explanation({ problem }: { problem: Shown }) {
+  const { object, impact, detail, next } = problem
+  const needsCommand = !problem.toBackUp && !pageTakesStep(next)
   return (
-    <p className="small soft">
-      {next.text}: <code>{sanitize(next.command)}</code>
-    </p>
+    <>
+      {impact ? <p className="small">{sentence(impact, object.name)}</p> : null}
+      {detail ? <p className="small soft">{sentence(withLocalTimes(detail), object.name)}</p> : null}
+      {needsCommand ? <StepCommand next={next} /> : null}
+      {!next.action && (next.view === 'values' || next.view === 'upgrade') ? (
+        <p className="small soft">{next.text}</p>
+      ) : null}
+    </>
+  )
+}
+
+function StepCommand({ next }: Pick<HealthProblem, 'next'>) {
+  return (
+    <>
+      <p className="small soft">{next.text}:</p>
+      <Command text={next.command} />
+    </>
   )
 }
 
@@ -173,23 +182,6 @@ function BackupButton({ names }: { names: string[] }) {
       </Button>
       {error ? <span role="alert">{sentence(error.message, name)}</span> : null}
     </>
-  )
-}
-
-function CopyButton({ command }: { command: string }) {
-  const [label, setLabel] = useState('Copy command')
-  const copy = async () => {
-    try {
-      await navigator.clipboard.writeText(command)
-      setLabel('Copied')
-    } catch {
-      setLabel('Cannot copy')
-    }
-  }
-  return (
-    <Button small onClick={() => void copy()}>
-      {label}
-    </Button>
   )
 }
 

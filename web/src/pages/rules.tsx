@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import catalogue from '../rules/catalogue.json'
 import { previousRoute, Link, type Route } from '../router'
-import { Badge, Card, Notice, Facts, Table } from '../ui'
+import { Badge, Card, Command, Notice, Facts, Table } from '../ui'
 import { capitalize, sentence } from '../ui/text'
 import { PageHeader } from './common'
 
@@ -51,9 +51,9 @@ function RuleDetails({ id }: { id: string }) {
         </Card>
       </div>
       <p className="soft">{meaning(rule)}</p>
-      <p className="small faint">
-        From a terminal: <code>zae addon explain {rule.id}</code>
-      </p>
+      <div className="row tight small faint">
+        From a terminal: <Command text={`zae addon explain ${rule.id}`} />
+      </div>
     </>
   )
 }

@@ -1,5 +1,5 @@
-import { useState, type ReactNode } from 'react'
-import { Button, Dialog, TextInput } from '../ui'
+import type { ReactNode } from 'react'
+import { CopyButton, Dialog, TextInput } from '../ui'
 
 interface Props {
   title: string
@@ -11,20 +11,7 @@ interface Props {
 
 /** Shows a new credential once. */
 export function SecretDialog({ title, label, secret, onClose, children }: Props) {
-  const [text, setText] = useState(`Copy ${label.toLowerCase()}`)
-  const copy = async () => {
-    try {
-      await navigator.clipboard.writeText(secret)
-      setText('Copied')
-    } catch {
-      setText('Cannot copy')
-    }
-  }
-  const action = (
-    <Button variant="primary" onClick={() => void copy()}>
-      {text}
-    </Button>
-  )
+  const action = <CopyButton variant="primary" label={`Copy ${label.toLowerCase()}`} text={secret} />
   return (
     <Dialog title={title} closeText="Done" onClose={onClose} actions={action}>
       {children}

@@ -3,7 +3,7 @@ import type { TemplateInstance, TemplateInstanceSummary } from '../api/types'
 import { useDebounced, usePolled } from '../flow/watch'
 import { Link } from '../router'
 import { useServices } from '../services'
-import { Badge, Button, Card, count, Notice, Table, TextInput, type Tone, Facts } from '../ui'
+import { Badge, Button, Card, Command, count, Notice, Table, TextInput, type Tone, Facts } from '../ui'
 import { sanitize, sentence } from '../ui/text'
 import { PageHeader } from './common'
 import { Loaded } from './loaded'
@@ -77,10 +77,8 @@ function Notices({ doc }: { doc: TemplateInstance }) {
       {doc.heldDeletions ? (
         <Notice kind="warn" title={`${count(doc.heldDeletions, 'deletion')} waiting for approval`}>
           <DataToDelete doc={doc} />
-          <p>
-            To cancel them, restore the instance’s source. To review and approve them, run{' '}
-            <code>{`zae template approve ${doc.name} --namespace ${doc.namespace}`}</code>
-          </p>
+          <p>To cancel them, restore the instance’s source. To review and approve them, run:</p>
+          <Command text={`zae template approve ${doc.name} --namespace ${doc.namespace}`} />
         </Notice>
       ) : null}
       {doc.deleteAfter ? (
@@ -122,7 +120,7 @@ function DataToDelete({ doc }: { doc: TemplateInstance }) {
   return (
     <>
       <p>This permanently deletes the data in:</p>
-      <ul>
+      <ul className="bullets">
         {names.map((name, i) => (
           <li key={i}>{sanitize(name)}</li>
         ))}
@@ -165,10 +163,8 @@ function RandomFields({ doc }: { doc: TemplateInstance }) {
           rowKey={(r) => `${r.object} ${r.field}`}
           columns={{ Object: (r) => sanitize(r.object), Field: (r) => sanitize(r.field), Value: (r) => r.value }}
         />
-        <p>
-          To see how to replace or keep one, run{' '}
-          <code>{`zae template status ${doc.name} --namespace ${doc.namespace}`}</code>
-        </p>
+        <p>To see how to replace or keep one, run:</p>
+        <Command text={`zae template status ${doc.name} --namespace ${doc.namespace}`} />
       </div>
     </Card>
   )

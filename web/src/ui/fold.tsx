@@ -1,21 +1,21 @@
 import type { ReactNode } from 'react'
 
-/** A card that collapses to its title and a short summary of its content. */
-export function Fold({
-  title,
-  summary,
-  open,
-  children,
-}: {
-  title: string
-  summary: string
+interface Props {
+  title: ReactNode
+  /** A short description of the content, which follows the title. */
+  summary?: ReactNode
   open?: boolean
+  /** Omits the card, for a fold inside a card or a notice. */
+  plain?: boolean
   children: ReactNode
-}) {
+}
+
+/** A section that collapses to its title. */
+export function Fold({ title, summary, open, plain, children }: Props) {
   return (
-    <details className="card fold" open={open}>
+    <details className={plain ? 'fold' : 'card fold'} open={open}>
       <summary>
-        {title} <span className="fold-summary">{summary}</span>
+        {title} {summary ? <span className="fold-summary">{summary}</span> : null}
       </summary>
       {children}
     </details>

@@ -1,6 +1,6 @@
 import type { CapabilityStatus, Service } from '../../api/types'
 import { Link } from '../../router'
-import { Badge, Table, type Tone } from '../../ui'
+import { Badge, Fold, Table, type Tone } from '../../ui'
 import { capitalize, sanitize, sentence } from '../../ui/text'
 
 export const backToServices = { to: { page: 'services' }, text: 'Services' } as const
@@ -84,13 +84,12 @@ function CapabilityState({ capability: c }: { capability: CapabilityStatus }) {
 function Expandable({ summary, items = [] }: { summary: string; items: string[] | undefined }) {
   if (items.length === 0) return summary
   return (
-    <details>
-      <summary>{summary}</summary>
+    <Fold plain title={summary}>
       <ul className="list-plain soft">
         {items.map((item) => (
           <li key={item}>{sanitize(item)}</li>
         ))}
       </ul>
-    </details>
+    </Fold>
   )
 }

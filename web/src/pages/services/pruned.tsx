@@ -1,7 +1,7 @@
 import type { PrunedService } from '../../api/types'
 import { useRouter } from '../../router'
 import { useServices } from '../../services'
-import { Button, Notice } from '../../ui'
+import { Button, Command, Notice } from '../../ui'
 import { Consumers } from './common'
 
 /** Explains what a pruned service has left, and how to bring it back or delete that. */
@@ -27,9 +27,7 @@ export function PrunedNotice({
       ) : null}
       <p>{`To delete what it left permanently, ${usedBy ? 'first remove or unbind its consumers, and then ' : ''}run:`}</p>
       {deleteCommands.map((command) => (
-        <p key={command}>
-          <code>{command}</code>
-        </p>
+        <Command key={command} text={command} />
       ))}
     </Notice>
   )
