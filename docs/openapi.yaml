@@ -150,6 +150,10 @@ components:
         hasSetup:
           description: Whether the registered manifest has a setup checklist.
           type: boolean
+        icon:
+          description: The name of the icon on its first tile, or else of its chart's
+            icon.
+          type: string
         managedBy:
           description: The tool whose next apply can revert changes made elsewhere,
             such as Flux, Argo CD, Helm, kubectl or the name of another field manager.

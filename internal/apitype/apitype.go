@@ -397,6 +397,8 @@ type Addons struct {
 type Addon struct {
 	Name  string `json:"name"`
 	Title string `json:"title,omitempty"`
+	// The name of the icon on its first tile, or else of its chart's icon.
+	Icon string `json:"icon,omitempty"`
 	// Set for chart addons.
 	Chart *AddonListChart `json:"chart,omitempty"`
 	// Set for addons registered by address.

@@ -125,3 +125,12 @@ func TestLaunchpad_IfNoneMatch(t *testing.T) {
 		}
 	}
 }
+
+func TestList_HasTheIconOfTheFirstTile(t *testing.T) {
+	t.Parallel()
+	var list apitype.Addons
+	newLaunchpad(t).expect("GET", apitype.PathAddons, nil, 200, &list)
+	if len(list.Addons) != 3 || list.Addons[0].Icon != "" || list.Addons[2].Icon != "i" {
+		t.Errorf("got %+v, want no icon for alpha, and i for zeta", list.Addons)
+	}
+}

@@ -61,13 +61,16 @@ func TestPage_FirstScreen(t *testing.T) {
 		push(name, "1.0.0", `{volume: data, fault: ""}`)
 		all.WriteString(resource(name, "1.0.0"))
 	}
-	h.apply(all.String())
+	// No rollback is offered for an addon that kubectl applies.
+	_, err := h.Kubectl(h.ctx, all.String(), "create", "-f", "-")
+	h.must(err)
 	for _, name := range names {
 		h.waitPhase(name, "Ready")
 	}
 	push("photos", "2.0.0", `{volume: library, fault: ""}`)
 	push("wiki", "1.1.0", "{volume: data, fault: image-pull}")
-	h.apply(resource("wiki", "1.1.0"))
+	_, err = h.Kubectl(h.ctx, "", "patch", "zaddon", "wiki", "--type=merge", "-p", `{"spec":{"chart":{"version":"1.1.0"}}}`)
+	h.must(err)
 	h.waitPhase("wiki", "Degraded")
 	h.browse("first-screen.test.ts")
 }

@@ -23,6 +23,36 @@ test.each([laptop, phone])('shows the outage and its button at $width pixels', a
   await waitVisible(v.page.getByText('1 of 20 addons'))
 })
 
+test('shows the first addon below an outage and five other problems', async () => {
+  const v = await visit({ viewport: laptop })
+  const others = ['acme', 'globex', 'initech', 'hooli'].map((name) => ({
+    id: `template-failed/${name}`,
+    ids: [`template-failed/${name}`],
+    kind: 'template-failed',
+    severity: 'warning',
+    object: { kind: 'template', name },
+    since: new Date().toISOString(),
+    summary: `template instance ${name} has failed`,
+    impact: 'its objects are not updated',
+    detail: 'the quota is invalid',
+    next: { text: 'Read its status', command: `zae template status ${name}`, view: 'status' },
+  }))
+  await v.context.route('**/api/portal/problems', async (route) => {
+    const list = (await (await route.fetch()).json()) as { groups: unknown[] }
+    await route.fulfill({ json: { ...list, groups: [...list.groups, ...others] } })
+  })
+  await v.signIn()
+  await waitVisible(v.button('All 20'))
+  await waitVisible(v.button(/^Show \d+ more problems/))
+  await v.expectInView(v.page.locator('.problem-outage'), v.page.locator('.list-row').first())
+  await v.screenshot('problems', laptop.height)
+  await v.unfold('Template instance acme')
+  await waitVisible(v.page.getByText('zae template status acme'))
+  await v.checkPage()
+  await v.screenshot('problem-open', laptop.height)
+  await v.context.unrouteAll({ behavior: 'ignoreErrors' })
+})
+
 test.each([laptop, phone])('shows a plan’s versions, lost data and button at $width pixels', async (viewport) => {
   const v = await visit({ viewport })
   await v.signIn('admin', '/addon/photos/upgrade')

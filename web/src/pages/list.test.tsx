@@ -261,7 +261,7 @@ describe('addon list', () => {
     ]
     visit(instance, { page: 'list' })
     const section = await screen.findByRole('region', { name: 'Needs attention' })
-    fireEvent.click(screen.getByRole('button', { name: 'Show 1 more problem' }))
+    fireEvent.click(screen.getByRole('button', { name: 'Show 3 more problems' }))
     const links = ['services/postgres/main', ...['a', 'b', 'c', 'd', 'e'].map((name) => `templates/${name}`)]
     await waitFor(() =>
       expect(

@@ -24,6 +24,7 @@ import { useAddons } from '../flow/watch'
 import { Link, useRouter, type Route } from '../router'
 import { useServices } from '../services'
 import { ago, Skeleton, Button, count, Icon, useAnnounce, useNow } from '../ui'
+import { AppIcon } from '../ui/app-icon'
 import { StreamStatus, PageHeader, PhaseBadge, ErrorNotice, UnavailableNotice } from './common'
 import { AppVersion } from './chart-facts'
 import { OpenLink } from './open-link'
@@ -125,7 +126,12 @@ export function ListPage({ availability }: { availability: Availability | undefi
       <UnavailableNotice availability={availability} />
       {error && stream !== 'live' ? <ErrorNotice error={error} onRetry={refresh} /> : null}
       {error ? null : <ProblemsUnknown error={problemsError} />}
-      <ProblemList label="Needs attention" problems={outsideRows.filter(needsAction)} onChanged={reloadProblems} />
+      <ProblemList
+        label="Needs attention"
+        compact
+        problems={outsideRows.filter(needsAction)}
+        onChanged={reloadProblems}
+      />
       <div className="list-bar">
         <div className="search">
           <label htmlFor={search} className="sr-only">
@@ -200,6 +206,7 @@ export function ListPage({ availability }: { availability: Availability | undefi
       )}
       <ProblemList
         label="Other notices"
+        compact
         problems={outsideRows.filter((group) => !needsAction(group))}
         onChanged={reloadProblems}
       />
@@ -248,16 +255,19 @@ const AddonRow = memo(function AddonRow({ addon, seen, problems, outage, down, o
   const change = latest(lastRevision(addon), seen)
   return (
     <li className={outage ? 'list-row list-outage' : 'list-row'} data-name={addon.name}>
-      <div className="cell-name">
-        <Link to={to}>{title}</Link>
-        {subtitle ? (
-          <span className="small faint mono truncate" title={subtitle}>
-            {subtitle}
-          </span>
-        ) : null}
-        {addon.access && addon.access !== defaultAccess ? (
-          <span className="small soft cell-access">Access: {sanitize(addon.access)}</span>
-        ) : null}
+      <div className="cell-app">
+        <AppIcon name={addon.icon} title={title} />
+        <div className="cell-name">
+          <Link to={to}>{title}</Link>
+          {subtitle ? (
+            <span className="small faint mono truncate" title={subtitle}>
+              {subtitle}
+            </span>
+          ) : null}
+          {addon.access && addon.access !== defaultAccess ? (
+            <span className="small soft cell-access">Access: {sanitize(addon.access)}</span>
+          ) : null}
+        </div>
       </div>
       <div className="cell-state">
         <PhaseBadge addon={addon} down={down} />

@@ -56,6 +56,15 @@ it('shows an addon that is down during a change, and offers neither a silence no
   expect(screen.queryByRole('button', { name: /^(Silence|Roll back)/ })).toBeNull()
 })
 
+it('keeps every outage open, and folds the other problems', async () => {
+  const outages = ['a', 'b', 'c', 'd'].map((name) => healthProblem('service', `postgres/${name}`, { outage: true }))
+  instance.problems = [...['e', 'f', 'g', 'h', 'i'].map((name) => healthProblem('template', name)), ...outages]
+  visit(instance, { page: 'list' })
+  await screen.findByRole('button', { name: 'Show 2 more problems' })
+  const folded = [...document.querySelectorAll('.problem')].map((e) => e.querySelector('details:not([open])') !== null)
+  expect(folded).toEqual([false, false, false, false, true, true, true])
+})
+
 it('states when a problem began', async () => {
   const since = new Date(Date.now() - 120_000).toISOString()
   instance.problems = [healthProblem('addon', 'notes', { summary: 'addon notes is down', since })]

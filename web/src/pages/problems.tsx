@@ -11,7 +11,7 @@ import { useLifecycle } from './lifecycle'
 import './problems.css'
 
 const weekSeconds = 7 * 24 * 60 * 60
-const firstProblems = 5
+const firstProblems = 3
 
 /** A problem, or a group of problems with one cause. */
 type Shown = HealthProblem & { ids?: string[]; toBackUp?: string[] }
@@ -22,26 +22,30 @@ interface Props {
   onChanged: () => void
 }
 
-/** Shows the first problems, and the rest on request. There can be one for each of a thousand template instances. */
+/** Shows the outages and the first other problems, and the rest on request. There can be one for each of a thousand template instances. */
 export function ProblemList({
   label,
   problems,
+  compact,
   onChanged,
 }: {
   label: string
   problems: Shown[]
+  /** Each problem but an outage takes one line until it is expanded. */
+  compact?: boolean
   onChanged: () => void
 }) {
   const [expanded, setExpanded] = useState(false)
   if (problems.length === 0) return null
-  const shown = expanded ? problems : problems.slice(0, firstProblems)
+  const others = problems.filter((problem) => !isOutage(problem))
+  const shown = [...problems.filter(isOutage), ...(expanded ? others : others.slice(0, firstProblems))]
   return (
     <section className="stack tight" aria-label={label}>
       {shown.map((problem) => (
-        <ProblemItem key={problem.id} problem={problem} onChanged={onChanged} />
+        <ProblemItem key={problem.id} problem={problem} folded={compact && !isOutage(problem)} onChanged={onChanged} />
       ))}
       {shown.length < problems.length ? (
-        <Button small onClick={() => setExpanded(true)}>
+        <Button small variant="quiet" icon="down" className="problem-more" onClick={() => setExpanded(true)}>
           Show {count(problems.length - shown.length, 'more problem')}
         </Button>
       ) : null}
@@ -50,24 +54,35 @@ export function ProblemList({
 }
 
 /** Shows a problem with its next step: a button if the page can take that step, and otherwise a command. */
-export function ProblemItem({ problem, onChanged }: Props) {
+export function ProblemItem({ problem, folded, onChanged }: Props & { folded?: boolean }) {
   const { isAdmin } = useServices()
   const { object, summary } = problem
   const outage = isOutage(problem)
   const urgency = outage || problem.severity === 'failure' ? 'bad' : 'warn'
   const kind = needsAction(problem) ? urgency : 'info'
-  const className = outage ? 'problem problem-outage' : 'problem'
   const title = sentence(summary, object.name)
   const permanent = isInstallationNotice(problem)
   const silence = isAdmin ? <SilenceButton problem={problem} onChanged={onChanged} offerForever={permanent} /> : null
   // Every new installation has this notice, so it takes one line until it is expanded.
   if (permanent) {
     return (
-      <Notice kind={kind} label={problem.id} className={className}>
+      <Notice kind={kind} label={problem.id} className="problem problem-line">
         <Fold plain title="Backups are off, so lost data cannot be restored">
           <div className="problem-text">
             <p>{title}</p>
             <StepCommand next={problem.next} />
+            <div className="row tight">{silence}</div>
+          </div>
+        </Fold>
+      </Notice>
+    )
+  }
+  if (folded) {
+    return (
+      <Notice kind={kind} label={problem.id} className="problem problem-line" actions={<NextStep problem={problem} />}>
+        <Fold plain title={title} summary={<Since problem={problem} />}>
+          <div className="problem-text">
+            <Explanation problem={problem} />
             <div className="row tight">{silence}</div>
           </div>
         </Fold>
@@ -81,7 +96,7 @@ export function ProblemItem({ problem, onChanged }: Props) {
     </>
   )
   return (
-    <Notice kind={kind} label={problem.id} className={className} actions={actions}>
+    <Notice kind={kind} label={problem.id} className={outage ? 'problem problem-outage' : 'problem'} actions={actions}>
       <div className="problem-text">
         <p>
           {outage ? <Badge plain>Outage</Badge> : null} <strong>{title}</strong>{' '}

@@ -27,11 +27,11 @@ func (s *Service) RegistrationOf(ctx context.Context, name string) (out Registra
 		return out, err
 	}
 	if addon != nil && addon.Source == store.SourceChart {
-		urls, err := s.urls(ctx)
+		tiles, err := s.firstTiles(ctx)
 		if err != nil {
 			return out, err
 		}
-		out = Registration{Registered: true, URL: urls[name], HasSetup: hasSetup(*addon)}
+		out = Registration{Registered: true, URL: tiles[name].Target, HasSetup: hasSetup(*addon)}
 	}
 	if out.Attempt, err = s.Store.Attempt(ctx, name); err != nil {
 		return out, err
@@ -68,7 +68,7 @@ func (s *Service) Registrations(ctx context.Context) (func(name string) Registra
 	if err != nil {
 		return nil, err
 	}
-	urls, err := s.urls(ctx)
+	tiles, err := s.firstTiles(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -76,25 +76,25 @@ func (s *Service) Registrations(ctx context.Context) (func(name string) Registra
 		out := Registration{Error: failures[name].Message, Attempt: attempts[name]}
 		if addon := registered[name]; addon.Source == store.SourceChart {
 			out.Registered = true
-			out.URL = urls[name]
+			out.URL = tiles[name].Target
 			out.HasSetup = hasSetup(addon)
 		}
 		return out
 	}, nil
 }
 
-// urls returns the target of each app's first tile.
-func (s *Service) urls(ctx context.Context) (map[string]string, error) {
+// firstTiles returns each app's first tile.
+func (s *Service) firstTiles(ctx context.Context) (map[string]appmanifest.TileRow, error) {
 	tiles, err := s.Store.Tiles(ctx)
 	if err != nil {
 		return nil, err
 	}
 	slices.SortStableFunc(tiles, func(a, b appmanifest.TileRow) int { return cmp.Compare(a.Ord, b.Ord) })
-	urls := map[string]string{}
+	first := map[string]appmanifest.TileRow{}
 	for _, tile := range slices.Backward(tiles) {
-		urls[tile.App] = tile.Target
+		first[tile.App] = tile
 	}
-	return urls, nil
+	return first, nil
 }
 
 func hasSetup(a store.Addon) bool {
