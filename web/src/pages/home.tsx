@@ -95,7 +95,9 @@ function Empty({ isAdmin }: { isAdmin: boolean }) {
   return (
     <div className="card empty">
       <div className="card-body stack">
-        <AppIcon name="puzzle" title="" />
+        <span className="mark" aria-hidden="true">
+          <Icon name="puzzle" />
+        </span>
         <h2>No applications yet</h2>
         <p className="soft">
           {isAdmin

@@ -1,3 +1,4 @@
+import type { CSSProperties } from 'react'
 import { Glyph, paths } from './icon'
 
 /** The icons that a manifest can name. Keep in sync with docs/reference/charts.md. */
@@ -37,11 +38,18 @@ const appIcons = new Map(
   }),
 )
 
-/** Draws a named icon, or else the first letter of the title. */
+/** Derives a hue in degrees from a title, so that an application has the same color everywhere. */
+function hueOf(title: string): number {
+  let hash = 0
+  for (const character of title) hash = (hash * 31 + (character.codePointAt(0) ?? 0)) % 65_521
+  return (hash * 137) % 360
+}
+
+/** Draws a named icon, or else the first letter of the title, in the application's color. */
 export function AppIcon({ name = '', title }: { name: string | undefined; title: string }) {
   const path = appIcons.get(name.toLowerCase())
   return (
-    <span className="mark" aria-hidden="true">
+    <span className="mark app-mark" style={{ '--hue': hueOf(title) } as CSSProperties} aria-hidden="true">
       {path ? <Glyph path={path} /> : (/[\p{L}\p{N}]/u.exec(title)?.[0].toUpperCase() ?? '?')}
     </span>
   )

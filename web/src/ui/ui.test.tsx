@@ -1,6 +1,7 @@
 import { fireEvent, render, screen } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
 import { Button, count, Table, TextInput } from '.'
+import { AppIcon } from './app-icon'
 import { sentence, withLocalTimes } from './text'
 
 it('a disabled button exposes its reason and ignores clicks', () => {
@@ -37,6 +38,16 @@ it('timestamps are shown in local time, except in a command', () => {
   expect(withLocalTimes(`due at ${time}; pass --at ${time}`)).toBe(
     `due at ${new Date(time).toLocaleString()}; pass --at ${time}`,
   )
+})
+
+it('an application without an icon has its initial in its own color', () => {
+  const { container } = render(
+    ['Wiki', 'Words', 'Wiki'].map((title, i) => <AppIcon key={i} name={undefined} title={title} />),
+  )
+  const [first, other, same] = [...container.querySelectorAll('span')].map((e) => e.style.getPropertyValue('--hue'))
+  expect(container.textContent).toBe('WWW')
+  expect(first).toBe(same)
+  expect(first).not.toBe(other)
 })
 
 it('count pluralizes', () => {
