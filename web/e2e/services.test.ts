@@ -103,7 +103,9 @@ test('creates and edits a service, binds an addon to it, and deletes it once unu
   await v.page.getByRole('dialog').getByRole('textbox').fill('postgres/main')
   await v.button('Delete service').click()
   await waitVisible(v.page.getByText('No services yet'))
-  await waitVisible(row(v, /cloudnative-pg .*Installed on demand/))
+  await v.unfold('Other operators')
+  await waitVisible(v.page.getByRole('region', { name: 'Other operators' }).getByText('cloudnative-pg'))
+  await v.screenshot('no-services')
 })
 
 test('lists failed template instances first, searches them and shows outputs', async () => {

@@ -55,19 +55,22 @@ const capabilityColumns = {
   State: (c: CapabilityStatus) => <CapabilityState capability={c} />,
 }
 
+/** Whether an operator is neither installed nor needed. */
+export const isUnused = (c: CapabilityStatus) => c.provenance === 'absent' && c.consumers === 0
+
 export function CapabilityTable({ capabilities }: { capabilities: CapabilityStatus[] }) {
   return (
     <div className="stack">
       <p className="small soft">
         zae upgrades and uninstalls the operators that it owns. It never changes an adopted operator.
       </p>
-      <Table label="Capabilities" rows={capabilities} rowKey={(c) => c.name} columns={capabilityColumns} />
+      <Table label="Operators" rows={capabilities} rowKey={(c) => c.name} columns={capabilityColumns} />
     </div>
   )
 }
 
 function CapabilityState({ capability: c }: { capability: CapabilityStatus }) {
-  if (c.provenance === 'absent' && c.consumers === 0) return <span className="faint">Installed on demand</span>
+  if (isUnused(c)) return <span className="faint">Installed on demand</span>
   const warnings = (c.conditions ?? []).filter((w) => w.type !== 'Ready' && w.status === 'True').map((w) => w.message)
   return (
     <>

@@ -1,24 +1,30 @@
-import type { Service } from '../../api/types'
+import type { CapabilityStatus, Service } from '../../api/types'
 import { serviceId } from '../../flow/binding'
 import { usePolled } from '../../flow/watch'
 import { Link, useRouter } from '../../router'
 import { useServices } from '../../services'
-import { Button, Card, Table } from '../../ui'
+import { Button, Card, Fold, Table } from '../../ui'
 import { capitalize, sentence } from '../../ui/text'
 import { PageHeader } from '../common'
 import { Loaded } from '../loaded'
 import { LastBackup } from './backups'
-import { CapabilityTable, Consumers, problemsOf, ServicePhase } from './common'
+import { CapabilityTable, Consumers, isUnused, problemsOf, ServicePhase } from './common'
 import { PrunedNotice } from './pruned'
 
 const columns = {
   Service: (s: Service) => <Link to={{ page: 'service', kind: s.kind, name: s.name }}>{serviceId(s)}</Link>,
-  Mode: (s: Service) => capitalize(s.spec.mode ?? 'managed'),
   State: (s: Service) => <ServicePhase service={s} />,
+  Mode: (s: Service) => capitalize(s.spec.mode ?? 'managed'),
   Version: (s: Service) => s.status.datastore?.version ?? '',
+  Size: (s: Service) => s.summary?.size ?? '',
   'Last backup': (s: Service) => <LastBackup service={s} />,
   'Used by': (s: Service) => <Consumers ids={s.status.usedBy} />,
   Message: (s: Service) => sentence(problemsOf(s).join('; '), s.name),
+}
+
+const absentColumns = {
+  Operator: (c: CapabilityStatus) => c.name,
+  Pinned: (c: CapabilityStatus) => c.bundledChartVersion ?? '',
 }
 
 /** Lists the platform's services and the operators behind them. */
@@ -67,16 +73,28 @@ export default function ServiceListPage() {
 function Capabilities() {
   const list = usePolled(useServices().api.capabilities)
   return (
-    <Card title="Capabilities">
-      <Loaded from={list}>
-        {({ capabilities }) =>
-          capabilities.length > 0 ? (
-            <CapabilityTable capabilities={capabilities} />
-          ) : (
-            <p className="soft">None found. Check that the services controller is running.</p>
-          )
-        }
-      </Loaded>
-    </Card>
+    <Loaded from={list}>
+      {({ capabilities }) => {
+        if (capabilities.length === 0)
+          return <p className="soft">No operators found. Check that the services controller is running.</p>
+        const present = capabilities.filter((c) => !isUnused(c))
+        const absent = capabilities.filter(isUnused)
+        return (
+          <>
+            {present.length > 0 ? (
+              <Card title="Operators">
+                <CapabilityTable capabilities={present} />
+              </Card>
+            ) : null}
+            {absent.length > 0 ? (
+              <Fold title="Other operators" summary={`${absent.length} not installed`}>
+                <p className="small soft">zae installs an operator when a service needs it.</p>
+                <Table label="Other operators" rows={absent} rowKey={(c) => c.name} columns={absentColumns} />
+              </Fold>
+            ) : null}
+          </>
+        )
+      }}
+    </Loaded>
   )
 }

@@ -39,7 +39,9 @@ beforeEach(() => {
   shown = main
   server.always('GET /services/postgres/main', () => json(shown))
   server.always('GET /services', () => listed())
-  server.always('GET /capabilities', () => json({ capabilities: [operator] }))
+  server.always('GET /capabilities', () =>
+    json({ capabilities: [operator, { name: 'redis-operator', provenance: 'absent', consumers: 0 }] }),
+  )
 })
 
 const planned = (plan: ServicePlan, confirm: string) => () => json({ service: main, plan, fields: [], confirm })
@@ -52,6 +54,14 @@ describe('services', () => {
     expect(screen.getByText('addon/notes').getAttribute('href')).toMatch(/\/addon\/notes$/)
     listed = () => json({ services: [] })
     await screen.findByText(/No services yet/)
+  })
+
+  it('shows the size of a service, and folds the operators that are absent', async () => {
+    listed = () => json({ services: [{ ...main, summary: { state: 'Ready', size: '5 GiB' } }] })
+    visit(server, { page: 'services' })
+    await screen.findByRole('cell', { name: '5 GiB' })
+    expect((await screen.findByText('redis-operator')).closest('details:not([open])')).not.toBeNull()
+    expect(screen.getByText('cloudnative-pg').closest('details')).toBeNull()
   })
 
   it('lists a pruned service with the ways to bring it back and to delete its data', async () => {
