@@ -6419,6 +6419,9 @@ components:
         appliedObjectsOmitted:
           description: The number of further applied objects.
           type: integer
+        childrenOmitted:
+          description: In a tree, the number of matching children that are not listed.
+          type: integer
         dataDeletions:
           description: The number of objects with stored data that are deleted on
             approval or after the grace period.
@@ -6433,6 +6436,9 @@ components:
             need approval.
           format: date-time
           type: string
+        depth:
+          description: In a tree, the number of this instance's ancestors in the list.
+          type: integer
         failedChildren:
           description: The number of child instances that have failed or have a failed
             descendant.
@@ -6501,9 +6507,15 @@ components:
     TemplateInstanceSummary:
       description: TemplateInstanceSummary is an entry in the list of template instances.
       properties:
+        childrenOmitted:
+          description: In a tree, the number of matching children that are not listed.
+          type: integer
         dataDeletions:
           description: The number of objects with stored data that are deleted on
             approval or after the grace period.
+          type: integer
+        depth:
+          description: In a tree, the number of this instance's ancestors in the list.
           type: integer
         failedChildren:
           description: The number of child instances that have failed or have a failed
@@ -6560,6 +6572,10 @@ components:
           type: array
         matched:
           description: The number of matching instances, regardless of the limit.
+          type: integer
+        omitted:
+          description: The number of instances that the limit leaves out. In a tree,
+            it counts only the top level.
           type: integer
       required:
       - instances
@@ -21379,6 +21395,12 @@ paths:
       - description: Only list the children of this instance.
         in: query
         name: parent
+        schema:
+          type: string
+      - description: Set to true to list up to 10 children after each instance. The
+          limit then applies once to the top level, and once to all others.
+        in: query
+        name: tree
         schema:
           type: string
       - description: Maximum number of instances, from 1 to 10000. Defaults to 100.

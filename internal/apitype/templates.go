@@ -13,6 +13,8 @@ type TemplateInstances struct {
 	Matched int `json:"matched"`
 	// The number of matching instances that have failed.
 	Failed int `json:"failed"`
+	// The number of instances that the limit leaves out. In a tree, it counts only the top level.
+	Omitted int `json:"omitted,omitempty"`
 }
 
 // TemplateInstanceSummary is an entry in the list of template instances.
@@ -38,6 +40,10 @@ type TemplateInstanceSummary struct {
 	FailedChildren int `json:"failedChildren,omitempty"`
 	// The number of other child instances whose deletions, or those of a descendant, are waiting for approval.
 	HeldChildren int `json:"heldChildren,omitempty"`
+	// In a tree, the number of this instance's ancestors in the list.
+	Depth int `json:"depth,omitempty"`
+	// In a tree, the number of matching children that are not listed.
+	ChildrenOmitted int `json:"childrenOmitted,omitempty"`
 }
 
 // TemplateInstance is the response to GET /api/portal/template-instances/{name}. Parameters are never returned, because

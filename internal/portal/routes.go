@@ -288,6 +288,7 @@ func (s *Server) templateRoutes() []route {
 			query: []parameter{
 				{"q", "Words that must all occur in the name, template, phase, message or outputs (as name=value). Case is ignored."},
 				{"parent", "Only list the children of this instance."},
+				{"tree", "Set to true to list up to 10 children after each instance. The limit then applies once to the top level, and once to all others."},
 				{"limit", "Maximum number of instances, from 1 to 10000. Defaults to 100."},
 			},
 			codes: []fault.Code{fault.Malformed},

@@ -48,6 +48,8 @@ func TestTemplateInstances_Search(t *testing.T) {
 	}{
 		"limit=3":             {[]string{"zeta", "root", "child-000"}, children + 1, 1},
 		"limit=2&parent=root": {[]string{"zeta", "child-000"}, children, 1},
+		"limit=2&tree=true":   {[]string{"root", "zeta", "child-000"}, children + 1, 1},
+		"q=crd&tree=true":     {[]string{"zeta"}, 1, 1},
 		"q=child-017":         {[]string{"child-017"}, 1, 0},
 		"q=missing+crd":       {[]string{"zeta"}, 1, 1},
 		"q=synced%3Dfalse":    {[]string{"zeta"}, 1, 1},

@@ -109,20 +109,22 @@ test('creates and edits a service, binds an addon to it, and deletes it once unu
 })
 
 test('lists failed template instances first, searches them and shows outputs', async () => {
-  await control({ do: 'kubectl', args: ['annotate', 'namespace/globex-dev', 'example.zaentrum.io/size=huge'] })
-  await control({
-    do: 'kubectl',
-    args: ['wait', 'templateinstance/tenant-globex', '--for=jsonpath={.status.phase}=Failed', '--timeout=2m'],
-  })
   const v = await visit()
   await v.signIn('admin', '/templates')
-  expect(
-    await row(v, /tenant/)
-      .first()
-      .innerText(),
-  ).toMatch(/tenant-globex.*Failed.*huge/s)
+  const firstChild = v.page
+    .getByRole('row')
+    .filter({ has: v.page.locator('.tree-child') })
+    .first()
+  await waitVisible(firstChild)
+  await control({ do: 'kubectl', args: ['annotate', 'namespace/globex-dev', 'example.zaentrum.io/size=huge'] })
+  await waitVisible(firstChild.filter({ hasText: /tenant-globex.*Failed.*huge/s }))
   await v.checkPage()
   await v.screenshot('templates')
+  await v.link('tenant-globex').click()
+  await waitVisible(v.page.getByText('tenant-globex has failed'))
+  await v.screenshot('failed-instance')
+  await v.link('Template instances').click()
+  await waitVisible(v.link('tenant-globex'))
   await v.page.getByRole('searchbox').fill('acme')
   await v.link('tenant-globex').waitFor({ state: 'detached' })
   await v.link('tenant-acme').click()

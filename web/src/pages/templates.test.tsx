@@ -53,7 +53,8 @@ beforeEach(() => {
   server.always('GET /template-instances', ({ query }) => {
     const params = new URLSearchParams(query)
     const found = children.filter((c) => c.name.includes(params.get('q') ?? ''))
-    return json({ instances: found.slice(0, Number(params.get('limit'))), matched: found.length, failed: 0 })
+    const instances = found.slice(0, Number(params.get('limit')))
+    return json({ instances, matched: found.length, failed: 0, omitted: found.length - instances.length })
   })
 })
 
@@ -65,11 +66,12 @@ describe('template instances', () => {
   it('pages through 1,000 children and searches once typing pauses', async () => {
     visit(server, { page: 'templates' })
     fireEvent.click(await screen.findByText('Show more'))
-    await screen.findByText('Showing 200 of 1000 instances, 0 failed')
+    await screen.findByText('tenant-199')
+    expect(screen.getByText('1000 instances, 0 failed')).toBeTruthy()
     const search = screen.getByPlaceholderText(/^Name/)
     for (const value of ['9', '99', '999']) fireEvent.change(search, { target: { value } })
     await screen.findByText('tenant-999')
-    expect(queries()).toEqual(['?q=&limit=100', '?q=&limit=200', '?q=999&limit=100'])
+    expect(queries()).toEqual(['?q=&tree=true&limit=100', '?q=&tree=true&limit=200', '?q=999&tree=true&limit=100'])
   })
 
   it('shows the failure, outputs and children of an instance', async () => {
@@ -86,7 +88,7 @@ describe('template instances', () => {
       'tenant-0',
     ])
       await screen.findByText(text)
-    expect(queries()).toEqual(['?q=&limit=100&parent=root'])
+    expect(queries()).toEqual(['?q=&tree=true&limit=100&parent=root'])
     expect(document.querySelector('.notice')?.textContent).toMatch(/^root has failedForbidden/)
   })
 
@@ -136,6 +138,18 @@ describe('template instances', () => {
     for (const text of ['21 children failed', '1 child awaiting approval', /^tenant-0 and 19 other/, 'Unknown size'])
       await screen.findByText(text)
     expect(screen.getAllByText(/Invalid quota/)).toHaveLength(1)
+  })
+
+  it('indents children below their parent, and counts those that are left out', async () => {
+    const root = { name: 'root', template: 'parent', phase: 'Ready', objects: 1000, childrenOmitted: 999 }
+    server = new FakeServer()
+    server.always('GET /template-instances', () =>
+      json({ instances: [root, { ...children[0], depth: 1 }], matched: 1001, failed: 0 }),
+    )
+    visit(server, { page: 'templates' })
+    await screen.findByText(/^999 children not shown/)
+    expect(document.querySelector('.tree-child')?.textContent).toBe('tenant-0 in root')
+    expect(screen.queryByText('Show more')).toBeNull()
   })
 
   it('names the data whose grace period is running', async () => {

@@ -1,4 +1,4 @@
-import { useCallback, useState } from 'react'
+import { useCallback, useState, type CSSProperties } from 'react'
 import type { TemplateInstance, TemplateInstanceSummary } from '../api/types'
 import { useDebounced, usePolled } from '../flow/watch'
 import { Link } from '../router'
@@ -7,6 +7,7 @@ import { Badge, Button, Card, Command, count, Notice, Table, TextInput, type Ton
 import { sanitize, sentence } from '../ui/text'
 import { PageHeader } from './common'
 import { Loaded } from './loaded'
+import './templates.css'
 
 const pageSize = 100
 /** Each request makes the server list all instances. */
@@ -131,14 +132,14 @@ function DataToDelete({ doc }: { doc: TemplateInstance }) {
 }
 
 /** Counts the items that a list in the status leaves out. */
-function omitted(n: number | undefined, noun: string) {
+function describeOmitted(n: number | undefined, noun: string) {
   return n ? `${count(n, `more ${noun}`)} did not fit in the status` : undefined
 }
 
 function Objects({ doc }: { doc: TemplateInstance }) {
   if (!doc.appliedObjects) return null
   return (
-    <Card title="Objects" foot={omitted(doc.appliedObjectsOmitted, 'object')}>
+    <Card title="Objects" foot={describeOmitted(doc.appliedObjectsOmitted, 'object')}>
       <ul>
         {doc.appliedObjects.map((name, i) => (
           <li key={i}>{sanitize(name)}</li>
@@ -155,7 +156,7 @@ function RandomFields({ doc }: { doc: TemplateInstance }) {
     ...unkept.map((field) => ({ object, field, value: 'Changes with the template, its parameters or a kept key' })),
   ])
   return (
-    <Card title="Random fields" foot={omitted(doc.randomOmitted, 'object')}>
+    <Card title="Random fields" foot={describeOmitted(doc.randomOmitted, 'object')}>
       <div className="stack">
         <Table
           label="Random fields"
@@ -181,7 +182,7 @@ function Outputs({ doc }: { doc: TemplateInstance }) {
     )
   }
   return (
-    <Card title="Outputs" foot={omitted(doc.outputsOmitted, 'value')}>
+    <Card title="Outputs" foot={describeOmitted(doc.outputsOmitted, 'value')}>
       <Table
         label="Outputs"
         rows={doc.outputs}
@@ -192,10 +193,24 @@ function Outputs({ doc }: { doc: TemplateInstance }) {
   )
 }
 
+/** Indents a child below its parent. A screen reader gets the parent's name instead. */
+function TreeName({ instance }: { instance: TemplateInstanceSummary }) {
+  const { name, parent, depth = 0, childrenOmitted } = instance
+  return (
+    <span className={depth > 0 ? 'tree-name tree-child' : 'tree-name'} style={{ '--depth': depth } as CSSProperties}>
+      {instanceLink(name)}
+      {parent ? <span className={depth > 0 ? 'sr-only' : 'faint'}> in {parent}</span> : null}
+      {childrenOmitted ? (
+        <span className="faint tree-omitted">{`${countChildren(childrenOmitted)} not shown; open it to see all`}</span>
+      ) : null}
+    </span>
+  )
+}
+
 const columns = {
-  Name: (i: TemplateInstanceSummary) => instanceLink(i.name),
+  Name: (i: TemplateInstanceSummary) => <TreeName instance={i} />,
   State: (i: TemplateInstanceSummary) => <InstanceState instance={i} />,
-  Parent: (i: TemplateInstanceSummary) => instanceLink(i.parent),
+  Template: (i: TemplateInstanceSummary) => i.template,
   Objects: (i: TemplateInstanceSummary) => i.objects,
 }
 
@@ -250,7 +265,7 @@ function InstanceTable({ title, instances }: { title: string; instances: Templat
   )
 }
 
-/** The server searches and sorts, so only the visible rows are downloaded. */
+/** The server searches, sorts and builds the tree, so only the visible rows are downloaded. */
 function InstanceList({ title, parent }: { title: string; parent?: string }) {
   const { api } = useServices()
   const [typed, setTyped] = useState<string>()
@@ -260,7 +275,7 @@ function InstanceList({ title, parent }: { title: string; parent?: string }) {
   const list = usePolled(
     useCallback(
       (signal: AbortSignal) =>
-        api.templateInstances({ q, limit: String(limit), ...(parent ? { parent } : {}) }, signal),
+        api.templateInstances({ q, tree: 'true', limit: String(limit), ...(parent ? { parent } : {}) }, signal),
       [api, q, limit, parent],
     ),
     pollIntervalMs,
@@ -269,14 +284,10 @@ function InstanceList({ title, parent }: { title: string; parent?: string }) {
   if (childless) return null
   return (
     <Loaded from={list}>
-      {({ instances, matched, failed }) => (
+      {({ instances, matched, failed, omitted = 0 }) => (
         <Card
           title={title}
-          foot={
-            instances.length < matched && (
-              <Button onClick={() => setExpanded({ q, limit: limit + pageSize })}>Show more</Button>
-            )
-          }
+          foot={omitted > 0 && <Button onClick={() => setExpanded({ q, limit: limit + pageSize })}>Show more</Button>}
         >
           <div className="stack">
             <TextInput
@@ -287,9 +298,7 @@ function InstanceList({ title, parent }: { title: string; parent?: string }) {
               onChange={(e) => setTyped(e.target.value)}
             />
             <p role="status" className="small soft">
-              {matched === 0
-                ? 'No instances found'
-                : `Showing ${instances.length} of ${count(matched, 'instance')}, ${failed} failed`}
+              {matched === 0 ? 'No instances found' : `${count(matched, 'instance')}, ${failed} failed`}
             </p>
             {matched > 0 ? <InstanceTable title={title} instances={instances} /> : null}
           </div>
@@ -318,8 +327,8 @@ function countChildren(n: number) {
 }
 
 /** An instance in another namespace has no page. */
-function instanceLink(name: string | undefined) {
-  return name === undefined || name.includes('/') ? (name ?? '–') : <Link to={{ page: 'template', name }}>{name}</Link>
+function instanceLink(name: string) {
+  return name.includes('/') ? name : <Link to={{ page: 'template', name }}>{name}</Link>
 }
 
 /** Omits a message that only repeats the number of objects. */

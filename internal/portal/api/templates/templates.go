@@ -52,18 +52,22 @@ func (h *Handlers) List(c *httpx.Call, _ httpx.Empty) (apitype.TemplateInstances
 	out := apitype.TemplateInstances{Instances: []apitype.TemplateInstanceSummary{}}
 	query := c.Request.URL.Query()
 	limit, err := httpx.PositiveParam(query, "limit", defaultLimit, maxLimit)
-	if err = cmp.Or(httpx.CheckQuery(c.Request, "q", "parent", "limit"), err); err != nil {
+	if err = cmp.Or(httpx.CheckQuery(c.Request, "q", "parent", "tree", "limit"), err); err != nil {
 		return out, err
 	}
 
 	words := strings.Fields(strings.ToLower(query.Get("q")))
-	children := childIndex{}
+	children, found := childIndex{}, childIndex{}
 	err = h.each(c.Ctx, func(doc apitype.TemplateInstance) {
 		children.add(doc)
 		if c.Viewer {
 			doc.Outputs = nil // a search would reveal them
 		}
-		if (query.Has("parent") && doc.Parent != query.Get("parent")) || !matches(doc, words) {
+		if !matches(doc, words) {
+			return
+		}
+		found.add(doc)
+		if query.Has("parent") && doc.Parent != query.Get("parent") {
 			return
 		}
 		out.Instances = append(out.Instances, doc.TemplateInstanceSummary)
@@ -72,11 +76,19 @@ func (h *Handlers) List(c *httpx.Call, _ httpx.Empty) (apitype.TemplateInstances
 		}
 	})
 
+	out.Matched = len(out.Instances)
+	if query.Get("tree") == "true" {
+		t := tree{all: children, found: found, nestedLeft: int(limit), rows: []apitype.TemplateInstanceSummary{}}
+		out.Omitted = t.add(topLevel(out.Instances), 0, int(limit))
+		out.Instances = t.rows
+		return out, err
+	}
+
 	slices.SortFunc(out.Instances, func(a, b apitype.TemplateInstanceSummary) int {
 		return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(a.Name, b.Name))
 	})
-	out.Matched = len(out.Instances)
 	out.Instances = out.Instances[:min(out.Matched, int(limit))]
+	out.Omitted = out.Matched - len(out.Instances)
 	for i := range out.Instances {
 		children.count(&out.Instances[i], templatesv1.MaxDepth)
 	}
