@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import catalogue from '../rules/catalogue.json'
 import { previousRoute, Link, type Route } from '../router'
-import { Badge, Card, Command, Notice, Facts, Table } from '../ui'
+import { Badge, Card, Command, Notice, Facts, Table, TextInput, count } from '../ui'
 import { capitalize, sentence } from '../ui/text'
 import { PageHeader } from './common'
 
@@ -74,9 +74,19 @@ function Severity({ rule }: { rule: Rule }) {
   )
 }
 
+function matches({ id, title, why, fix }: Rule, search: string): boolean {
+  const text = `${id} ${title} ${why} ${fix}`.toLowerCase()
+  return search
+    .toLowerCase()
+    .split(/\s+/)
+    .every((word) => text.includes(word))
+}
+
 function RuleIndex() {
-  const guardrails = rules.filter((r) => r.guardrail && !r.notice)
-  const notices = rules.filter((r) => r.notice)
+  const [search, setSearch] = useState('')
+  const found = rules.filter((rule) => matches(rule, search))
+  const guardrails = found.filter((r) => r.guardrail && !r.notice)
+  const notices = found.filter((r) => r.notice)
   return (
     <>
       <PageHeader
@@ -84,8 +94,20 @@ function RuleIndex() {
         pageKey="rules"
         sub="The operator checks every chart against these rules before applying it."
       />
+      <div className="narrow stack tight">
+        <TextInput
+          type="search"
+          label="Search"
+          placeholder="Name, requirement, reason or fix"
+          value={search}
+          onChange={(e) => setSearch(e.target.value)}
+        />
+        <p role="status" className="small soft">
+          {count(guardrails.length + notices.length, 'rule')}
+        </p>
+      </div>
       <List title="Guardrails" of={guardrails} />
-      {notices.length > 0 ? <List title="Notices" of={notices} /> : null}
+      <List title="Notices" of={notices} />
     </>
   )
 }
@@ -101,6 +123,7 @@ const columns = {
 }
 
 function List({ title, of }: { title: string; of: Rule[] }) {
+  if (of.length === 0) return null
   return (
     <Card title={title}>
       <Table label={title} rows={of} rowKey={(rule) => rule.id} columns={columns} />
