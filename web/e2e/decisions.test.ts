@@ -151,7 +151,9 @@ test('deletes a PVC once the name is typed, and keeps one that a rollback drops'
   await v.capture('kept PVC dialog')
   await dialog.getByRole('button', { name: 'Roll back' }).click()
   await deploys('data')
-  await waitVisible(v.page.getByText('Kept data that the addon does not use'))
+  await waitVisible(v.page.getByRole('group', { name: /^volume-unused/ }).locator('.command'))
+  expect(await v.page.locator('.notice', { hasText: 'is no longer rendered' }).count()).toBe(1)
+  await v.screenshot('kept-pvc')
   expect(await claimUid('other')).toBe(uid)
 
   await control({ do: 'kubectl', args: (advice.split('run: kubectl ')[1] ?? '').trim().split(' ') })

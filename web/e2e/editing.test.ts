@@ -219,7 +219,7 @@ test('warns that a rollback returns a deleted PVC empty, but not a kept one', as
     /is kept; to use it again.*to delete it/,
   )
   await dialog.getByRole('button', { name: 'Apply changes' }).click()
-  await waitVisible(v.page.getByText('Kept data that the addon does not use'))
+  await waitVisible(v.page.locator('.command', { hasText: `pvc ${name}-data` }))
   await deployed()
   expect(await v.page.getByText(/Once this revision is healthy/i).count()).toBe(0)
 

@@ -67,6 +67,9 @@ export const reportsCause = (problems: HealthProblem[], cause: string | undefine
 /** Whether the problem lies in the installation's settings, although it names an addon. */
 export const isInstallationNotice = (problem: HealthProblem) => problem.reason === 'BackupsOff'
 
+/** Whether the problem's detail is the note about an addon's kept PVCs. */
+export const isUnusedVolume = (problem: HealthProblem) => problem.kind === 'volume-unused'
+
 /** An addon's badges and notices already show a pending change. */
 export const isShownElsewhere = (problem: HealthProblem) => problem.kind === 'change-pending'
 

@@ -3,7 +3,7 @@ import { getOwn } from '../api/json'
 import type { Addon, AddonChart, HealthProblem } from '../api/types'
 import { boundService } from '../flow/binding'
 import { countMissingInputs } from '../flow/plan-errors'
-import { isDown, isOutage, problemsByAddon, reportsCause, useProblems } from '../flow/problems'
+import { isDown, isUnusedVolume, isOutage, problemsByAddon, reportsCause, useProblems } from '../flow/problems'
 import { describeReference } from '../flow/reference'
 import { routeFacts } from '../flow/route'
 import { useAddon, useAddons } from '../flow/watch'
@@ -50,6 +50,8 @@ export default function AddonPage({ name }: { name: string }) {
   }, [text, name, announce])
 
   if (gone) return <AddressAddonPage name={name} onRetry={refresh} />
+  const problemsKnown = health.loaded || health.error !== undefined
+  const problemsOmitClaims = problemsKnown && !problems.some(isUnusedVolume)
   const planned = doc ? doc.suspended && !doc.lastAppliedChart : false
   return (
     <>
@@ -89,7 +91,7 @@ export default function AddonPage({ name }: { name: string }) {
             <SuspendedNotice name={name} />
           ) : null}
           <PendingPruneNotice doc={doc} />
-          <ProtectedClaimsNotice doc={doc} />
+          {problemsOmitClaims ? <ProtectedClaimsNotice doc={doc} /> : null}
           <div className="columns">
             <div className="stack wide">
               <Progress doc={doc} problems={problems} />

@@ -73,6 +73,17 @@ it('states when a problem began', async () => {
   expect(summary.parentElement?.textContent).toContain('is down · began 2 min ago')
 })
 
+it.each([true, false])('reports a kept PVC once, with its command (listed as a problem: %s)', async (listed) => {
+  const command = 'kubectl delete -n zaentrum pvc files'
+  const note = `PersistentVolumeClaim/files is kept; to delete it, run: ${command}`
+  instance.put('notes', { protectedClaimsNote: note })
+  instance.problems = [healthProblem('addon', 'notes', listed ? { kind: 'volume-unused', detail: note } : {})]
+  visit(instance, { page: 'addon', name: 'notes' })
+  await screen.findByText('Addon notes has failed')
+  await screen.findByRole('button', { name: 'Copy', description: command })
+  expect(screen.getAllByText(/files is kept/)).toHaveLength(1)
+})
+
 it('reports a list that cannot be read', async () => {
   instance.always('GET /problems', () => problem(500, 'internal', 'it broke'))
   visit(instance, { page: 'list' })

@@ -2,11 +2,12 @@ import { useState } from 'react'
 import type { ApiError } from '../api/problem'
 import type { HealthProblem } from '../api/types'
 import { useAction } from '../flow/action'
-import { isInstallationNotice, isOutage, needsAction, nextPage, pageTakesStep } from '../flow/problems'
+import { isInstallationNotice, isOutage, isUnusedVolume, needsAction, nextPage, pageTakesStep } from '../flow/problems'
 import { Link, useRouter } from '../router'
 import { useServices } from '../services'
 import { Ago, Badge, Button, Command, count, Fold, Notice, useNow } from '../ui'
 import { sentence, withLocalTimes } from '../ui/text'
+import { KeptClaimsNote } from './kept-claims'
 import { useLifecycle } from './lifecycle'
 import './problems.css'
 
@@ -121,18 +122,25 @@ function Since({ problem: { since, silencedUntil } }: { problem: Shown }) {
 }
 
 function Explanation({ problem }: { problem: Shown }) {
-  const { object, impact, detail, next } = problem
+  const { object, impact, next } = problem
   const needsCommand = !problem.toBackUp && !pageTakesStep(next)
   return (
     <>
       {impact ? <p className="small">{sentence(impact, object.name)}</p> : null}
-      {detail ? <p className="small soft">{sentence(withLocalTimes(detail), object.name)}</p> : null}
+      <Detail problem={problem} />
       {needsCommand ? <StepCommand next={next} /> : null}
       {!next.action && (next.view === 'values' || next.view === 'upgrade') ? (
         <p className="small soft">{next.text}</p>
       ) : null}
     </>
   )
+}
+
+function Detail({ problem }: { problem: Shown }) {
+  const { object, detail } = problem
+  if (!detail) return null
+  if (isUnusedVolume(problem)) return <KeptClaimsNote note={detail} className="small soft" />
+  return <p className="small soft">{sentence(withLocalTimes(detail), object.name)}</p>
 }
 
 function StepCommand({ next }: Pick<HealthProblem, 'next'>) {
