@@ -152,7 +152,7 @@ function Objects({ doc }: { doc: TemplateInstance }) {
 function RandomFields({ doc }: { doc: TemplateInstance }) {
   if (!doc.random) return null
   const rows = doc.random.flatMap(({ object, kept = [], unkept = [] }) => [
-    ...kept.map((field) => ({ object, field, value: 'Written once; no longer follows the parameters' })),
+    ...kept.map((field) => ({ object, field, value: 'Its random part is written once' })),
     ...unkept.map((field) => ({ object, field, value: 'Changes with the template, its parameters or a kept key' })),
   ])
   return (
