@@ -119,7 +119,7 @@ func TestCheckPostgresImage(t *testing.T) {
 		{"", "version: '99'", nil, true},
 		{"", "version: '17.5'", adopted, false},
 		{"", "version: '18'", nil, false},
-		{"", "version: '18'", adopted, true},
+		{"", "version: '17'", adopted, false},
 		{"", "version: '17', overrides: {imageName: 'pg:17.5'}", nil, false},
 		{"17.5", "version: '17'", adopted, false},
 		{"17.5", "version: '17', name: next", nil, true},

@@ -59,19 +59,14 @@ func CheckPostgresImage(current, desired *servicesv1.Service, capabilities []ser
 	if kept {
 		running = observedDatastore(current).Version
 	}
-	if running == "" && (overrides.ImageName != "" || Restoring(desired)) {
-		return nil // the override or the archive selects the image
+	if running == "" && (overrides.ImageName != "" || Restoring(desired) || hasAdoptedPostgres(capabilities)) {
+		return nil // only the controller can find out which image the override, the archive or the operator selects
 	}
-	return inField("managed.version", CheckPinned(cmp.Or(running, defaultPostgresVersion(capabilities)), requested))
+	return inField("managed.version", CheckPinned(cmp.Or(running, DefaultPostgresVersion), requested))
 }
 
-// defaultPostgresVersion returns "" for an adopted operator, whose default only the controller can find out.
-func defaultPostgresVersion(capabilities []servicesv1.Capability) string {
-	adopted := slices.ContainsFunc(capabilities, func(c servicesv1.Capability) bool {
+func hasAdoptedPostgres(capabilities []servicesv1.Capability) bool {
+	return slices.ContainsFunc(capabilities, func(c servicesv1.Capability) bool {
 		return c.Name == Capability(servicesv1.KindPostgres) && c.Status.Provenance == servicesv1.ProvenanceAdopted
 	})
-	if adopted {
-		return ""
-	}
-	return DefaultPostgresVersion
 }
