@@ -59,7 +59,7 @@ type departure struct {
 // cancels an earlier departure, because no successor follows a crash.
 func (b *backend) nextDeparture(pods []*corev1.Pod, now time.Time) departure {
 	last := b.departure
-	for _, before := range b.filter(isReady) {
+	for _, before := range b.filter(object.IsPodReady) {
 		i := slices.IndexFunc(pods, func(p *corev1.Pod) bool { return p.UID == before.UID })
 		switch {
 		case i < 0 || pods[i].DeletionTimestamp != nil:
