@@ -119,7 +119,7 @@ describe('template instances', () => {
     )
     server.always('GET /template-instances', () => json({ instances: [], matched: 0, failed: 0 }))
     visit(server, { page: 'template', name: 'acme' })
-    for (const text of ['LimitRange/acme/a', /^1 more object/, 'password', /^Written once/])
+    for (const text of ['LimitRange/acme/a', /^1 more object/, 'password', /is written once$/])
       await screen.findByText(text)
     expect(screen.queryByText(/is well/)).toBeNull()
   })
