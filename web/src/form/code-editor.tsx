@@ -100,7 +100,7 @@ function extensionsOf({ id, label, readOnly = false, errorLine, ...props }: Docu
       tabindex: '0',
       'aria-label': label,
       'aria-describedby': props['aria-describedby'] ?? '',
-      'aria-invalid': String(props['aria-invalid'] ?? false),
+      ...(props['aria-invalid'] && { 'aria-invalid': 'true' }),
     }),
     EditorState.readOnly.of(readOnly),
     props.placeholder ? placeholder(props.placeholder) : [],
