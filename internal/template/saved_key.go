@@ -23,6 +23,7 @@ const (
 	annotationSavedBy        = "templates.zaentrum.io/saved-by"
 	annotationSavedInherited = "templates.zaentrum.io/saved-inherited-from"
 	annotationSavedAt        = "templates.zaentrum.io/saved-at"
+	annotationSavedSeal      = "templates.zaentrum.io/saved-seal"
 
 	// LabelSharedBy is on a saved key that may return to another namespace. Its value is SavedKeyLabel of its instance.
 	LabelSharedBy = "templates.zaentrum.io/shared-by"
@@ -53,6 +54,8 @@ type SavedKey struct {
 	Superseded bool
 	// Shared is true if the key may return to the other namespaces of Instance.
 	Shared bool
+	// Seal proves that the controller has saved a shared key. See Sealed.
+	Seal string
 	// WithheldFrom is the UID of the Namespace of a key that is stored in WithheldKeysSecret.
 	WithheldFrom types.UID
 }
@@ -100,6 +103,7 @@ func SavedKeyFromMetadata(secret metav1.ObjectMeta) (SavedKey, bool) {
 		Tenancy:       Tenancy(secret.Annotations[AnnotationTenancy]),
 		Root:          secret.Labels[templatesv1.LabelSavedKey],
 		Shared:        secret.Labels[LabelSharedBy] != "",
+		Seal:          secret.Annotations[annotationSavedSeal],
 		Time:          at,
 		Superseded:    secret.Annotations[AnnotationSuperseded] == "true",
 	}, true
@@ -133,6 +137,7 @@ func (k SavedKey) Encode(root string) *corev1.Secret {
 	labels := map[string]string{templatesv1.LabelSavedKey: SavedKeyLabel(root)}
 	if k.Shared {
 		labels[LabelSharedBy] = SavedKeyLabel(k.Instance)
+		annotations[annotationSavedSeal] = k.Seal
 	}
 	return &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{

@@ -4,6 +4,9 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/apimachinery/pkg/types"
+
+	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
@@ -53,6 +56,23 @@ func (r Random) RendersElsewhere(key SavedKey) bool {
 		}
 	}
 	return false
+}
+
+// Sealed returns a shared key with its seal. Anyone who can write the Secrets of one namespace could otherwise choose the
+// key of another tenant. salt is the UID of WithheldKeysSecret, which tenants cannot read. Without it, the key is not shared.
+func (k SavedKey) Sealed(salt types.UID) SavedKey {
+	k.Shared = k.Shared && salt != ""
+	k.Seal = object.Hash([]string{string(salt), k.Instance, k.InheritedFrom, k.String(), base64Of(k.Value), k.Time.UTC().Format(time.RFC3339Nano)})
+	return k
+}
+
+// CheckSeals clears Shared on the keys from tenants' namespaces that the controller has not sealed.
+func CheckSeals(keys []SavedKey, salt types.UID) {
+	for i, key := range keys {
+		if key.Shared && key.Sealed(salt) != key {
+			keys[i].Shared = false
+		}
+	}
 }
 
 // isSharedBy reports whether a saved key may return to the other namespaces of the instance with this key.

@@ -63,8 +63,9 @@ func (p *predictor) findSavedKeys(ctx context.Context, root string, live map[man
 		}
 	}
 
-	stored := p.source.withheldKeys(ctx, after.Instance.Namespace)
-	withheld, _ := template.WithheldFor(after.Instance.Key(), stored, func(name string) (types.UID, error) { // it never fails
+	store := p.source.withheldSecret(ctx, after.Instance.Namespace)
+	template.CheckSeals(saved, store.UID)
+	withheld, _ := template.WithheldFor(after.Instance.Key(), template.WithheldKeys(store.Data), func(name string) (types.UID, error) { // it never fails
 		if namespace := p.source.namespace(ctx, name); namespace != nil {
 			return namespace.GetUID(), nil
 		}
@@ -120,22 +121,19 @@ func (s *liveSource) savedKeys(ctx context.Context, namespace string) []template
 	return saved[namespace]
 }
 
-// withheldKeys is like savedKeys. The controller's namespace is not known, but is usually that of the instance.
-func (s *liveSource) withheldKeys(ctx context.Context, namespace string) []template.SavedKey {
-	list := func(namespace string) ([]template.SavedKey, error) {
-		return s.stored.get(namespace, func() (keys []template.SavedKey, _ error) {
-			secrets, err := s.listSecrets(ctx, namespace, client.MatchingFields{"metadata.name": template.WithheldKeysSecret})
-			for _, secret := range secrets {
-				keys = append(keys, template.WithheldKeys(secret.Data)...)
+// withheldSecret returns WithheldKeysSecret, or an empty Secret if the caller cannot read it. The controller's namespace is
+// not known, but is usually that of the instance.
+func (s *liveSource) withheldSecret(ctx context.Context, namespace string) corev1.Secret {
+	secret, _ := s.stored.get(namespace, func() (corev1.Secret, error) {
+		for _, searched := range []string{namespace, metav1.NamespaceAll} {
+			secrets, err := s.listSecrets(ctx, searched, client.MatchingFields{"metadata.name": template.WithheldKeysSecret})
+			if err == nil && len(secrets) > 0 {
+				return secrets[0], nil
 			}
-			return keys, err
-		})
-	}
-	keys, err := list(metav1.NamespaceAll)
-	if apierrors.IsForbidden(err) {
-		keys, _ = list(namespace)
-	}
-	return keys
+		}
+		return corev1.Secret{}, nil
+	})
+	return secret
 }
 
 func (s *liveSource) listSecrets(ctx context.Context, namespace string, selector client.ListOption) ([]corev1.Secret, error) {

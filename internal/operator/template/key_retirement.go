@@ -74,6 +74,14 @@ func (k *keyStore) save(ctx context.Context, desired *render, observed observati
 
 // create stores a key in its namespace, and returns it with its name.
 func (k *keyStore) create(ctx context.Context, key template.SavedKey) (template.SavedKey, error) {
+	if key.Shared {
+		salt, err := k.withheld.salt(ctx)
+		if err != nil {
+			return key, err
+		}
+		key = key.Sealed(salt)
+	}
+
 	namespace := key.Secret.Namespace
 	secret := key.Encode(k.root())
 	err := k.client.Create(ctx, secret, client.FieldOwner(Name))

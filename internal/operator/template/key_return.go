@@ -90,7 +90,7 @@ func (k *keyStore) findSaved(ctx context.Context, desired *render, secrets map[m
 		found = append(found, saved...)
 	}
 	if !anyMissing {
-		return found, namespaces, nil
+		return found, namespaces, k.checkSeals(ctx, found)
 	}
 
 	shared, err := k.findShared(ctx, namespaces)
@@ -98,7 +98,23 @@ func (k *keyStore) findSaved(ctx context.Context, desired *render, secrets map[m
 		return nil, nil, err
 	}
 	withheld, err := k.tenants.findWithheld(ctx, k.instance.Key()) // last, because a key is withheld before it is deleted
-	return slices.Concat(found, shared, withheld), namespaces, err
+	if err != nil {
+		return nil, nil, err
+	}
+	found = append(found, shared...)
+	if err := k.checkSeals(ctx, found); err != nil {
+		return nil, nil, err
+	}
+	return append(found, withheld...), namespaces, nil
+}
+
+func (k *keyStore) checkSeals(ctx context.Context, keys []template.SavedKey) error {
+	if !slices.ContainsFunc(keys, func(key template.SavedKey) bool { return key.Shared }) {
+		return nil
+	}
+	salt, err := k.withheld.salt(ctx)
+	template.CheckSeals(keys, salt)
+	return err
 }
 
 // findShared returns the shared keys that the instance has saved outside the listed namespaces.

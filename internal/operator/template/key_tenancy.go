@@ -107,6 +107,7 @@ func (t *tenantKeys) withhold(ctx context.Context, keys []template.SavedKey, liv
 		stored[i].WithheldFrom = uid
 		if key.IsLive() {
 			stored[i].Root = template.SavedKeyLabel(t.rootOf(ctx, key.Instance))
+			stored[i].Shared = key.Shared && t.owns(ctx, key.Instance, live[key.Secret.Unversioned()])
 		}
 	}
 	if err := t.withheld.add(ctx, stored...); err != nil {
@@ -127,6 +128,12 @@ func (t *tenantKeys) withhold(ctx context.Context, keys []template.SavedKey, liv
 	}
 	t.events.announceKeys(corev1.EventTypeNormal, "KeyWithheld", "moved the former tenant's key to Secret "+template.WithheldKeysSecret+": ", moved)
 	return nil
+}
+
+// owns reports whether a Secret has the UID of the instance with this key. A tenant can forge its name, but does not know that.
+func (t *tenantKeys) owns(ctx context.Context, key string, secret manifest.Object) bool {
+	instance := t.instances.get(ctx, key)
+	return instance != nil && string(instance.UID) == ownerUID(secret.Unstructured())
 }
 
 // rootOf returns the key of an instance's root, or its own if it no longer exists.

@@ -293,6 +293,12 @@ func TestSharedKey_ReturnsToTheNamespaceThatLeftFirst(t *testing.T) {
 	stop()
 	f.start()
 
+	t.Log("a newer key that another tenant has planted does not count")
+	f.setTeam("other", "")
+	planted := template.SavedKey{Field: "shared", Value: "chosen", Instance: f.ns + "/desk-ann", Time: time.Now(), Shared: true}
+	planted.Secret.Namespace, planted.Secret.Name = f.ns+"-other", "login"
+	f.must(f.admin.Create(t.Context(), planted.Sealed("guessed").Encode(f.ns+"/x")))
+
 	third := f.moveDesk("three", "ann")
 	f.equal([]bool{third.shared == two.shared, third.own == two.own}, "[true false]")
 	f.equal(f.moveDesk("one", "ann"), one)

@@ -26,6 +26,7 @@ type withheldKeys struct {
 
 	loaded bool
 	keys   []template.SavedKey
+	uid    types.UID
 	// unusable is set if an admin who maintains the controller's role has not added the Secret, or the permission.
 	unusable error
 }
@@ -49,8 +50,15 @@ func (w *withheldKeys) list(ctx context.Context) ([]template.SavedKey, error) {
 	}
 
 	w.loaded = true
+	w.uid = secret.UID
 	w.keys = template.WithheldKeys(secret.Data)
 	return w.keys, nil
+}
+
+// salt returns that of SavedKey.Sealed.
+func (w *withheldKeys) salt(ctx context.Context) (types.UID, error) {
+	_, err := w.list(ctx)
+	return w.uid, err
 }
 
 // add stores keys. If the Secret is full, they replace the keys that are too old to return.
@@ -66,7 +74,7 @@ func (w *withheldKeys) add(ctx context.Context, keys ...template.SavedKey) error
 	}
 
 	for _, key := range w.keys {
-		if _, added := fields[key.Name]; !added && w.now().Sub(key.Time) > template.KeyReturnPeriod {
+		if _, added := fields[key.Name]; !added && w.now().Sub(key.Time).Abs() > template.KeyReturnPeriod {
 			fields[key.Name] = nil
 		}
 	}
