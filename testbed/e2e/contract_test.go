@@ -283,7 +283,7 @@ func TestAPI_Contract(t *testing.T) {
 	if len(addons) != 1 {
 		t.Fatalf("GET /addons: %s", list.text)
 	}
-	h.checkKeys("an addon of the list", addons[0].(map[string]any), "name chart phase suspended registered components", "title registrationError changedAt changedBy changes desiredVersion deployedVersion update url hasSetup access appVersion")
+	h.checkKeys("an addon of the list", addons[0].(map[string]any), "name chart phase suspended registered components", "title registrationError changedAt changedBy changes desiredVersion deployedVersion update url icon hasSetup access appVersion")
 	for path, field := range map[string]string{"/api/portal/apps": "apps", "/api/portal/tiles": "tiles", "/api/portal/slots": "slots"} {
 		got := h.request(viewer, http.MethodGet, path, "")
 		if rows, ok := got.doc[field].([]any); got.status != http.StatusOK || !ok || (field == "apps" && len(rows) != 1) {
