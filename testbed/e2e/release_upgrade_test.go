@@ -120,8 +120,8 @@ func (h *upgradeHarness) metadata(field string, kinds ...string) (lines string) 
 	for _, kind := range kinds {
 		lines += kind + ": " + h.get(kind, "range .items[*]}{.metadata.name} {.metadata.uid} {.metadata."+field+"};{end") + "\n"
 	}
-	// The operator adds the records that the release did not write.
-	return regexp.MustCompile(regexp.QuoteMeta(recordPrefix)+`[^;]*;`).ReplaceAllString(lines, "")
+	// The operator adds the records that the release did not write, and the manifests add the Secret for withheld keys.
+	return regexp.MustCompile(`(`+regexp.QuoteMeta(recordPrefix)+`|zae-templates-keys )[^;]*;`).ReplaceAllString(lines, "")
 }
 
 const pendingPlanObjects = `apiVersion: v1

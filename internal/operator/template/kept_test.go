@@ -14,6 +14,7 @@ import (
 
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/template"
 	"zaentrum.io/zae/internal/test/wait"
 )
 
@@ -178,7 +179,7 @@ func TestPrunedRoot_KeepsDataAndKeysUntilItIsRestored(t *testing.T) {
 	for _, command := range f.listOrphans(kubeconfig)[0].DeleteCommands {
 		f.runSuggestion(command)
 	}
-	f.equal([]any{f.alive(namespaceKind), f.alive(secretKind), f.listOrphans(kubeconfig)}, []any{"[]", []string{certificateSecret}, "[]"})
+	f.equal([]any{f.alive(namespaceKind), f.alive(secretKind), f.listOrphans(kubeconfig)}, []any{"[]", []string{template.WithheldKeysSecret, certificateSecret}, "[]"})
 }
 
 func TestRevertedPrune_ListsWhatAnOffboardingOrphans(t *testing.T) {
@@ -277,7 +278,7 @@ func TestPrunedRoot_IsListedUntilNothingRemains(t *testing.T) {
 				f.runSuggestion(orphans[0].DeleteCommands[0])
 			}
 			f.equal(f.countKeptRecords(), 0)
-			f.equal([]any{f.alive(modelPolicyKind), f.alive(secretKind)}, []any{"[]", []string{certificateSecret}})
+			f.equal([]any{f.alive(modelPolicyKind), f.alive(secretKind)}, []any{"[]", []string{template.WithheldKeysSecret, certificateSecret}})
 		})
 	}
 }
