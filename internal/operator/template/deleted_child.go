@@ -15,7 +15,7 @@ import (
 // marks the child first. Any other deletion of a child keeps its data, unless the root is being deleted.
 
 // annotationDeletedByParent holds the child's own UID, so that a copy of the annotation has no effect.
-const annotationDeletedByParent = markPrefix + "deleted-by-parent"
+const annotationDeletedByParent = "templates.zaentrum.io/deleted-by-parent"
 
 // teardownKeepsData reports whether a deleted instance orphans all its data and saves all its keys.
 func (c instanceCache) teardownKeepsData(ctx context.Context, instance *templatesv1.TemplateInstance) bool {
