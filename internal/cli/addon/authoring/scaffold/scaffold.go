@@ -7,8 +7,6 @@ import (
 	"io/fs"
 	"strings"
 	"text/template"
-
-	"zaentrum.io/zae/internal/base/imageref"
 )
 
 //go:embed all:chart all:application
@@ -39,8 +37,11 @@ type Application struct {
 
 // Repository returns the image without its tag and digest.
 func (a Application) Repository() string {
-	repository, _, _ := imageref.Split(a.Image)
-	return repository
+	name, _, _ := strings.Cut(a.Image, "@")
+	if colon := strings.LastIndex(name, ":"); colon > strings.LastIndex(name, "/") {
+		return name[:colon]
+	}
+	return name
 }
 
 // Tag returns the image's tag, followed by its digest if it has one.
