@@ -11,13 +11,13 @@ import (
 
 const cnpgModule = "github.com/cloudnative-pg/cloudnative-pg"
 
-// The minor versions of CloudNativePG: the one that zae's catalog pins, and its successor.
+// The minor versions of CloudNativePG: the one that zae's catalog pins, and the one that it pinned before.
 const (
-	PinnedCloudNativePG = "1.30"
-	NextCloudNativePG   = "1.31"
+	PinnedCloudNativePG   = "1.31"
+	PreviousCloudNativePG = "1.30"
 )
 
-var cnpgPins = map[string]module{PinnedCloudNativePG: "cnpg", NextCloudNativePG: "cnpgnext"}
+var cnpgPins = map[string]module{PinnedCloudNativePG: "cnpg", PreviousCloudNativePG: "cnpgprevious"}
 
 // CloudNativePG is a release of the operator.
 type CloudNativePG struct {
@@ -32,7 +32,7 @@ type CloudNativePG struct {
 func BuildCloudNativePG(ctx context.Context, progress io.Writer, minor string) (c CloudNativePG, err error) {
 	pins, known := cnpgPins[minor]
 	if !known {
-		return c, fmt.Errorf("the testbed has CloudNativePG %s and %s, but not %s", PinnedCloudNativePG, NextCloudNativePG, minor)
+		return c, fmt.Errorf("the testbed has CloudNativePG %s and %s, but not %s", PreviousCloudNativePG, PinnedCloudNativePG, minor)
 	}
 	if c.Version, c.Source, err = pins.download(ctx, cnpgModule); err != nil {
 		return c, err

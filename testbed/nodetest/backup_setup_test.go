@@ -9,8 +9,6 @@ import (
 	"encoding/pem"
 	"fmt"
 	"os"
-	"path/filepath"
-	"regexp"
 	"sync"
 	"testing"
 	"time"
@@ -18,6 +16,7 @@ import (
 	"zaentrum.io/zae/testbed/images"
 	"zaentrum.io/zae/testbed/internal/tier"
 	"zaentrum.io/zae/testbed/internal/wait"
+	"zaentrum.io/zae/testbed/stack"
 )
 
 // The credentials of the test's S3 server.
@@ -26,20 +25,20 @@ const (
 	s3SecretKey = "c4n4ry-secret-key"
 )
 
-var barmanCloudOnce, s3Once sync.Once
+// standInVersion is the version of every chart in the testbed's operator catalog.
+const standInVersion = "0.1.0"
 
-// pinnedBarmanCloud returns the directory that must have the plugin's static binary, manager, and its Helm chart, chart.
-func pinnedBarmanCloud(t *testing.T) string {
-	return filepath.Dir(tier.Program(t, "plugin-barman-cloud/manager"))
-}
+var barmanCloudOnce, s3Once sync.Once
 
 // newBackupHarness is newHarness with S3 and the real Barman Cloud plugin.
 func newBackupHarness(t *testing.T) *harness {
 	needNode(t)
 	tier.Slow(t)
-	plugin := pinnedBarmanCloud(t)
 	h := newHarness(t)
-	barmanCloudOnce.Do(func() { h.pushBarmanCloud(plugin) })
+	barmanCloudOnce.Do(func() {
+		h.pushBarmanCloud(stack.SelectedCloudNativePG(), standInVersion)
+		h.issueBarmanCertificates()
+	})
 	h.needS3()
 	return h
 }
@@ -56,28 +55,15 @@ func (h *harness) waitBackedUp(service, reason string) {
 	})
 }
 
-// pushBarmanCloud replaces the stand-in for the plugin with the real one. cert-manager remains a stand-in, so the test
-// issues the plugin's certificates.
-func (h *harness) pushBarmanCloud(dir string) {
-	metadata, err := os.ReadFile(filepath.Join(dir, "chart", "Chart.yaml"))
+// pushBarmanCloud pushes the real plugin for a minor version of CloudNativePG, under a version of its chart.
+func (h *harness) pushBarmanCloud(minor, chartVersion string) {
+	chart, err := h.PushBarmanCloudImage(h.ctx, minor)
 	h.must(err)
-	tag := string(regexp.MustCompile(`(?m)^appVersion: "(.*)"`).FindSubmatch(metadata)[1])
-	h.pushBarmanImage(filepath.Join(dir, "manager"), "plugin-barman-cloud:"+tag, "plugin-barman-cloud-sidecar:"+tag)
-	version := regexp.MustCompile(`(?m)^version: .*`).Find(metadata)
-	_, err = h.PushFS(h.ctx, "plugin-barman-cloud", os.DirFS(filepath.Join(dir, "chart")), string(version), "version: 0.1.0")
+	_, err = h.PushFS(h.ctx, "plugin-barman-cloud", chart, "version: "+standInVersion, "version: "+chartVersion)
 	h.must(err)
-	h.issueBarmanCertificates()
 }
 
-func (h *harness) pushBarmanImage(manager string, names ...string) {
-	image, err := images.BarmanCloud(h.ctx, manager, os.Stderr)
-	h.must(err)
-	for _, name := range names {
-		_, err = h.PushImage(h.ctx, "cloudnative-pg/"+name, image)
-		h.must(err)
-	}
-}
-
+// issueBarmanCertificates does the work of cert-manager, which remains a stand-in.
 func (h *harness) issueBarmanCertificates() {
 	h.apply("{apiVersion: v1, kind: Namespace, metadata: {name: cnpg-system}}")
 	certificate, key := h.selfSigned("barman-cloud")
@@ -146,7 +132,7 @@ func (h *harness) dumpDatabases() {
 		{"get", "postgresclusters,clusters.postgresql.cnpg.io,postgresarchives,backups.postgresql.cnpg.io", "-o", `jsonpath={range .items[*]}{.kind}/{.metadata.name} {.status.phase} {.status.phaseReason}{.status.error} {.status.conditions[*].message} {.status.backups}{"\n"}{end}`},
 		{"logs", "-n", "zae-services", "deploy/zae-services", "--tail", "30"},
 		{"logs", "-n", "cnpg-system", "deploy/cnpg-controller-manager", "--tail", "10"},
-		{"logs", "-n", "cnpg-system", "deploy/plugin-barman-cloud", "--tail", "5"},
+		{"logs", "-n", "cnpg-system", "deploy/barman-cloud", "--tail", "5"},
 		{"logs", "s3", "--tail", "10"},
 		{"logs", "-l", "cnpg.io/cluster", "--all-containers", "--prefix", "--ignore-errors", "--max-log-requests", "30", "--tail", "12"},
 	} {

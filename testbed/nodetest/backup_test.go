@@ -9,6 +9,7 @@ import (
 	"zaentrum.io/zae/testbed/images"
 	"zaentrum.io/zae/testbed/internal/tier"
 	"zaentrum.io/zae/testbed/internal/wait"
+	"zaentrum.io/zae/testbed/stack"
 )
 
 const (
@@ -23,7 +24,11 @@ func TestBackup(t *testing.T) {
 }
 
 func TestBackup_AbsentReplica(t *testing.T) {
-	newBackupHarness(t).checkArchivedReplica()
+	h := newBackupHarness(t)
+	h.checkArchivedReplica()
+	if stack.SelectedCloudNativePG() != images.PreviousCloudNativePG { // which detects no divergence
+		h.checkDivergedReplica()
+	}
 }
 
 func (h *harness) checkBackup() {
@@ -125,6 +130,26 @@ func (h *harness) checkArchivedReplica() {
 	h.awaitStreaming("pair-1", "pair-2", batches)
 	h.run(0, "service status postgres/pair --wait --timeout 4m")
 	h.must(wait.Equal(h.get("pvc/pair-2", ".metadata.uid"), volume))
+}
+
+// checkDivergedReplica fakes a replica's report that it has diverged. The real operator then fences it.
+func (h *harness) checkDivergedReplica() {
+	const report = `{"status": {"divergedInstances": {"pair-2": {"timeLineID": 1, "primaryTimeLineID": 2, "replayLSN": "0/0",
+		"detectedAt": "2026-01-31T14:05:00Z", "parked": true, "pvcUID": %q}}}}`
+	rows := h.sql("pair-1", "SELECT count(*) FROM drill")
+	volume := h.get("pvc/pair-2", ".metadata.uid")
+	h.kubectl("patch", "clusters.postgresql.cnpg.io/pair", "--subresource=status", "--type=merge", "-p", fmt.Sprintf(report, volume))
+	var message string
+	wait.For(h, "the status names a command", func() error {
+		message = h.get("postgresclusters/pair", ".status.message")
+		return wait.Contains(message, "replica pair-2 does not stream", "kubectl delete ")
+	})
+	h.Log(h.run(0, "service status postgres/pair"))
+	_, command, _ := strings.Cut(message, "kubectl ")
+	h.kubectl(strings.Fields(command)...)
+	h.run(0, "service status postgres/pair --wait --timeout 6m")
+	replica := h.sql("pair-1", "SELECT application_name FROM pg_stat_replication")
+	h.must(wait.Equal(h.sql(replica, "SELECT count(*) FROM drill"), rows))
 }
 
 // TestPostgresChanges checks that --wait reports the truth. The node's volumes cannot be expanded.

@@ -33,24 +33,40 @@ spec:
         - {name: web, image: "{{ .Values.registry }}/busybox:1", command: [httpd, -f, -p, "8080", -h, /etc]}
 `
 
-func TestDatastoreKeys_OpenTheRowsAfterAReinstall(t *testing.T) {
-	const cluster = "clusters.postgresql.cnpg.io/sealed"
-	h := newHarness(t)
-	h.own("zaddon/sealed", "postgresclusters/sealed")
-	h.run(0, "service create postgres/sealed --yes --wait")
-	h.psql("sealed", "CREATE EXTENSION pgcrypto; SET ROLE app; CREATE TABLE notes (body bytea)")
+// pushSealedChart pushes a chart whose client has the image of a Cluster, and returns its reference.
+func (h *harness) pushSealedChart(cluster string) string {
 	chart, err := h.PushFS(h.ctx, "sealed", fstest.MapFS{
 		"Chart.yaml": {Data: []byte(`apiVersion: v2
 name: sealed
 version: 1.0.0
 annotations: {zaentrum.io/addon: "true", zaentrum.io/primary: sealed, zaentrum.io/manifest: "{}"}
 `)},
-		"values.yaml": {Data: []byte("image: " + h.get(cluster, ".status.image") + "\nregistry: " + h.Registry)},
+		"values.yaml": {Data: []byte("image: " + h.get("clusters.postgresql.cnpg.io/"+cluster, ".status.image") + "\nregistry: " + h.Registry)},
 		"values.schema.json": {Data: []byte(`{"properties": {"uri": {"type": "string", "writeOnly": true},
   "key": {"type": "string", "writeOnly": true, "x-zaentrum-generate": "random-hex-32"}}}`)},
 		"templates/all.yaml": {Data: []byte(sealedTemplate)},
 	})
 	h.must(err)
+	return chart
+}
+
+// querySealed runs a statement in the addon of pushSealedChart, with the connection that zae gave it.
+func (h *harness) querySealed(statement string) string {
+	h.Helper()
+	wait.For(h, "the application reaches its database", func() error {
+		_, err := h.Kubectl(h.ctx, "", "exec", "deploy/sealed", "--", "sh", "-c", `pg_isready -t 2 -d "$URI"`)
+		return err
+	})
+	return h.exec("deploy/sealed", `psql -qAt -c "`+statement+`" "$URI"`)
+}
+
+func TestDatastoreKeys_OpenTheRowsAfterAReinstall(t *testing.T) {
+	const cluster = "clusters.postgresql.cnpg.io/sealed"
+	h := newHarness(t)
+	h.own("zaddon/sealed", "postgresclusters/sealed")
+	h.run(0, "service create postgres/sealed --yes --wait")
+	h.psql("sealed", "CREATE EXTENSION pgcrypto; SET ROLE app; CREATE TABLE notes (body bytea)")
+	chart := h.pushSealedChart("sealed")
 
 	add := "addon add " + chart + " --version 1.0.0 --yes --wait"
 	remove := func(want ...string) {
@@ -59,20 +75,12 @@ annotations: {zaentrum.io/addon: "true", zaentrum.io/primary: sealed, zaentrum.i
 		wait.For(h, "the pods are deleted", func() error { return wait.Len(h.list("pod", "app=sealed"), 0) })
 		h.waitGone("secret/sealed", "deploy/sealed", "service/sealed")
 	}
-	query := func(statement string) (out string) {
-		t.Helper()
-		wait.For(h, "the application reaches its database", func() error {
-			_, err := h.Kubectl(h.ctx, "", "exec", "deploy/sealed", "--", "sh", "-c", `pg_isready -t 2 -d "$URI"`)
-			return err
-		})
-		return h.exec("deploy/sealed", `psql -qAt -c "`+statement+`" "$URI"`)
-	}
 
 	h.run(0, add+" --bind uri=postgres/sealed")
-	query("INSERT INTO notes VALUES (pgp_sym_encrypt('precious', '$KEY'))")
+	h.querySealed("INSERT INTO notes VALUES (pgp_sym_encrypt('precious', '$KEY'))")
 	remove()
 	h.run(0, add+" --no-delete-data")
-	if got := query("SELECT pgp_sym_decrypt(body, '$KEY') FROM notes"); got != "precious" {
+	if got := h.querySealed("SELECT pgp_sym_decrypt(body, '$KEY') FROM notes"); got != "precious" {
 		t.Fatalf("after a reinstall, the application reads %q, want %q", got, "precious")
 	}
 

@@ -1,7 +1,6 @@
 package nodetest
 
 import (
-	"cmp"
 	"os"
 	"path/filepath"
 	"slices"
@@ -9,9 +8,9 @@ import (
 	"time"
 
 	"zaentrum.io/zae/testbed"
-	"zaentrum.io/zae/testbed/images"
 	"zaentrum.io/zae/testbed/internal/tier"
 	"zaentrum.io/zae/testbed/internal/wait"
+	"zaentrum.io/zae/testbed/stack"
 )
 
 // TestOwnCloudNativePG replaces cluster-admin with the example roles, and takes a database through a failover that loses writes.
@@ -22,8 +21,7 @@ func TestOwnCloudNativePG(t *testing.T) {
 	defer h.dumpDatabases()
 	args, err := h.PushCloudNativePG(h.ctx)
 	h.must(err)
-	minor := cmp.Or(os.Getenv("CLOUDNATIVEPG"), images.PinnedCloudNativePG)
-	h.applyCloudNativePG(minor, "{apiVersion: v1, kind: Namespace, metadata: {name: cnpg-system}}")
+	h.applyCloudNativePG(stack.SelectedCloudNativePG())
 	h.install(args...)
 
 	roles, err := os.ReadFile(filepath.Join(testbed.Root(), "examples/services/rbac.yaml"))

@@ -15,9 +15,13 @@ import (
 	"zaentrum.io/zae/testbed/images"
 )
 
+// SelectedCloudNativePG returns the minor version of the operator that tests use. $CLOUDNATIVEPG overrides the pinned one.
+func SelectedCloudNativePG() string {
+	return cmp.Or(os.Getenv("CLOUDNATIVEPG"), images.PinnedCloudNativePG)
+}
+
 // PushCloudNativePG pushes the real operator and PostgreSQL to the node's registry, and returns the arguments of zae
 // install that enable services with them. The other capabilities, including cert-manager, are stand-ins.
-// $CLOUDNATIVEPG selects another minor version of the operator.
 func (r *Real) PushCloudNativePG(ctx context.Context) (installArgs []string, err error) {
 	path, err := r.pushStandIns(ctx)
 	if err != nil {
@@ -30,7 +34,7 @@ func (r *Real) PushCloudNativePG(ctx context.Context) (installArgs []string, err
 	if err := os.WriteFile(path, []byte(strings.ReplaceAll(string(catalog), r.Bed.Registry, r.Registry)), 0o600); err != nil {
 		return nil, err
 	}
-	chart, err := r.PushPostgresImages(ctx, cmp.Or(os.Getenv("CLOUDNATIVEPG"), images.PinnedCloudNativePG))
+	chart, err := r.PushPostgresImages(ctx, SelectedCloudNativePG())
 	if err != nil {
 		return nil, err
 	}
@@ -75,7 +79,7 @@ func cloudNativePGChart(cnpg images.CloudNativePG, postgresImage string) (fs.FS,
 	if !strings.Contains(namespace, "kind: Namespace") {
 		return nil, errors.New("the release manifest of CloudNativePG does not start with its namespace")
 	}
-	objects = strings.ReplaceAll(objects, "    controller-gen.kubebuilder.io/version:", "    helm.sh/resource-policy: keep\n    controller-gen.kubebuilder.io/version:")
+	objects = keepCRDs(objects)
 	deployment := strings.Index(objects, "\nkind: Deployment\n")
 	objects = objects[:deployment] + operatorResources.ReplaceAllString(objects[deployment:], "")
 	const account = "      serviceAccountName: cnpg-manager\n"
@@ -90,4 +94,10 @@ metadata: {name: cnpg-controller-manager-config}
 data: {POSTGRES_IMAGE_NAME: %q}
 `, postgresImage)},
 	}, nil
+}
+
+// keepCRDs annotates the CRDs of a manifest, so that uninstalling its chart leaves them.
+func keepCRDs(objects string) string {
+	const annotation = "    controller-gen.kubebuilder.io/version:"
+	return strings.ReplaceAll(objects, annotation, "    helm.sh/resource-policy: keep\n"+annotation)
 }

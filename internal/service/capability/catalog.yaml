@@ -44,8 +44,8 @@ capabilities:
     release: {name: cnpg, namespace: cnpg-system}
     chart:
       repo: https://cloudnative-pg.github.io/charts
-      version: 0.29.2
-      digest: sha256:9df3f074ecaa8af10277ad155899470618ea9a565d7c7c48187bdc7887655960
+      version: 0.30.0
+      digest: sha256:993da831f6ef8dd38b8d22da88a4c21fc4d5a520c02a1ceee4cde4f593e77c3c
     values:
       # The image of new databases. Without it, a patch release of the operator could change their major version.
       config: {data: {POSTGRES_IMAGE_NAME: "ghcr.io/cloudnative-pg/postgresql:18.7-system-trixie"}}
@@ -78,8 +78,8 @@ capabilities:
     release: {name: plugin-barman-cloud, namespace: cnpg-system} # CloudNativePG only finds plugins in its own namespace
     chart:
       repo: https://cloudnative-pg.github.io/charts
-      version: 0.7.0
-      digest: sha256:683494c04cc94f7d33c4ac5f3d8d64c209634b48bd0e84da31d7d1fad22cdcdb
+      version: 0.8.1 # CloudNativePG 1.31 needs 0.8.0 or later to restore
+      digest: sha256:9ad0b9e56da2777a1a0269feaf7215e18297e9c8b5730e04acb27b5d462e9456
     values:
       tolerations: *leaveLostNode # CloudNativePG does not reconcile a Cluster whose plugin is down
     prerequisites: [cloudnative-pg]
