@@ -323,7 +323,8 @@ func TestPrunedRoot_KeepsHeldData(t *testing.T) {
 // runSuggestion runs a kubectl delete command that names its kubeconfig. No controller would finish the deletions.
 func (f *fixture) runSuggestion(command string) {
 	f.Helper()
-	cmd := exec.CommandContext(f.Context(), "/bin/sh", "-c", command+" --wait=false")
+	command = strings.Replace(command, "kubectl delete ", "kubectl delete --wait=false ", 1)
+	cmd := exec.CommandContext(f.Context(), "/bin/sh", "-c", command)
 	cmd.Env = []string{"PATH=" + os.Getenv("KUBEBUILDER_ASSETS"), "HOME=" + f.TempDir(), "KUBECONFIG=" + os.DevNull}
 	if output, err := cmd.CombinedOutput(); err != nil {
 		f.Fatalf("%s: %v\n%s", command, err, output)

@@ -2,6 +2,7 @@ package template
 
 import (
 	"encoding/base64"
+	"encoding/json"
 	"fmt"
 	"io"
 	"net/http"
@@ -149,6 +150,33 @@ func TestTenantKeys_StayWithTheirTenant(t *testing.T) {
 	f.must(f.delete(instanceKind, "x"))
 	f.awaitGone(instanceKind, "x")
 	f.awaitWithheld(0)
+}
+
+func TestTenantKeys_AreListedWithTheCommandThatDeletesThem(t *testing.T) {
+	f, _ := newDeskFixture(t, deskTemplates)
+	kubeconfig := f.adminKubeconfig()
+	f.start()
+	anns := f.moveDesk("one", "ann")
+	bobs := f.moveDesk("two", "bob")
+	f.moveDesk("one", "cat")
+	f.moveDesk("two", "dan")
+	f.awaitWithheld(4)
+
+	output := f.runCLI("", "list", "--kubeconfig", kubeconfig)
+	f.checkOutput(output, "Keys of $NS/desk-ann that are withheld", "Keys of $NS/desk-bob that are withheld", "Secret/$NS-one/")
+	encoded := f.runCLI("", "list", "-o", "json", "--kubeconfig", kubeconfig)
+	for _, key := range []string{anns.own, anns.shared} {
+		f.equal(strings.Contains(output+encoded, key), false)
+	}
+
+	var list struct {
+		Withheld []struct{ DeleteCommand string } `json:"withheldKeys"`
+	}
+	f.must(json.Unmarshal([]byte(encoded), &list))
+	f.runSuggestion(list.Withheld[0].DeleteCommand)
+	f.awaitWithheld(2)
+	f.equal(f.moveDesk("one", "ann") == anns, false)
+	f.equal(f.moveDesk("two", "bob"), bobs)
 }
 
 func TestTenantKeys_ThatAreSavedAfterTheNextTenantArrivesAreWithheld(t *testing.T) {
