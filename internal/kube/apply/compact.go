@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/fieldset"
 )
 
 // lastApplied is kubectl's copy of an object. For a Secret it includes the data.
@@ -34,13 +35,7 @@ func Compact(keep string) func(any) (any, error) {
 		}
 		list, _ := metadata["managedFields"].([]any)
 		for _, e := range list {
-			entry := object.Map(e)
-			if object.Map(entry["fieldsV1"]) == nil {
-				continue
-			}
-			if text, ok := fieldsJSON(entry); ok {
-				entry["fieldsV1"] = text
-			}
+			fieldset.Compact(object.Map(e))
 		}
 		return o, nil
 	}

@@ -1,7 +1,6 @@
 package apply
 
 import (
-	"encoding/json"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -13,6 +12,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/fieldset"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
@@ -32,19 +32,10 @@ func managedEntries(u *unstructured.Unstructured) []managedEntry {
 			s, _ := m[key].(string)
 			return s
 		}
-		fields, _ := fieldsJSON(m)
+		fields := fieldset.OfUnstructured(m).JSON()
 		out = append(out, managedEntry{get("manager"), get("operation"), get("apiVersion"), get("subresource"), get("time"), fields})
 	}
 	return out
-}
-
-func fieldsJSON(entry map[string]any) (string, bool) {
-	if fields := object.Map(entry["fieldsV1"]); fields != nil {
-		text, err := json.Marshal(fields)
-		return string(text), err == nil
-	}
-	text, ok := entry["fieldsV1"].(string)
-	return text, ok
 }
 
 func (e managedEntry) appliedBy(manager string) bool {
@@ -52,8 +43,7 @@ func (e managedEntry) appliedBy(manager string) bool {
 }
 
 func (e managedEntry) set() (*fieldpath.Set, bool) {
-	set := &fieldpath.Set{}
-	return set, e.fields != "" && set.FromJSON(strings.NewReader(e.fields)) == nil
+	return fieldset.FromJSON(e.fields).Set()
 }
 
 // upToDate reports whether applying want would be a no-op: the digest and any Secret data match, and we own exactly the

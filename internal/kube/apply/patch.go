@@ -2,7 +2,6 @@ package apply
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"slices"
 
@@ -11,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"zaentrum.io/zae/internal/kube/manifest"
 )
@@ -50,20 +50,20 @@ func (c *Cluster) disownContent(ctx context.Context, u *unstructured.Unstructure
 			continue
 		}
 
-		var fields map[string]json.RawMessage
-		if err := json.Unmarshal([]byte(e.fields), &fields); err != nil {
+		owned, _ := e.set() // an unreadable entry is empty
+		content := owned.RecursiveDifference(fieldpath.NewSet(fieldpath.MakePathOrDie("metadata")))
+		if content.Empty() {
 			continue
 		}
 
 		entry := fmt.Sprint("/metadata/managedFields/", i)
 		change := fmt.Sprintf(`{"op": "remove", "path": %q}`, entry)
-		if metadata := fields["f:metadata"]; metadata != nil {
-			change = fmt.Sprintf(`{"op": "replace", "path": "%s/fieldsV1", "value": {"f:metadata": %s}}`, entry, metadata)
-		}
-
-		delete(fields, "f:metadata")
-		if len(fields) == 0 {
-			continue
+		if metadata := owned.Difference(content); !metadata.Empty() {
+			fields, err := metadata.ToJSON()
+			if err != nil {
+				return err
+			}
+			change = fmt.Sprintf(`{"op": "replace", "path": "%s/fieldsV1", "value": %s}`, entry, fields)
 		}
 
 		patch := fmt.Appendf(nil, `[{"op": "test", "path": "%s/manager", "value": %q}, %s]`, entry, manager, change)

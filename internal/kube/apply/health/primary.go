@@ -1,7 +1,6 @@
 package health
 
 import (
-	"encoding/json"
 	"fmt"
 	"slices"
 
@@ -10,6 +9,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/fieldset"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
@@ -133,14 +133,7 @@ func StartCommand(namespace, deployment string) string {
 // loses that field when another one changes it, and never has it if the chart omits it.
 func rendersReplicas(deployment *unstructured.Unstructured) bool {
 	for _, entry := range object.Items(object.Map(deployment.Object["metadata"])["managedFields"]) {
-		if entry["manager"] != v1alpha1.FieldManager {
-			continue
-		}
-		fields := object.Map(entry["fieldsV1"])
-		if encoded, ok := entry["fieldsV1"].(string); ok { // the operator's cache stores them as JSON
-			_ = json.Unmarshal([]byte(encoded), &fields) // which it has encoded itself
-		}
-		if object.Map(fields["f:spec"])["f:replicas"] != nil {
+		if entry["manager"] == v1alpha1.FieldManager && fieldset.OfUnstructured(entry).Owns("spec", "replicas") {
 			return true
 		}
 	}
