@@ -2,12 +2,13 @@ package template
 
 import (
 	"cmp"
-	"encoding/json"
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
+	"zaentrum.io/zae/internal/kube/fieldset"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
@@ -32,18 +33,16 @@ func inherited(instance, o metav1.Object) bool {
 // createdMetadata reports whether a field manager created the map of labels or of annotations. The controller creates
 // every object with both, by server-side apply, which does not record the maps themselves.
 func createdMetadata(entry metav1.ManagedFieldsEntry) bool {
-	if entry.Operation != metav1.ManagedFieldsOperationUpdate || entry.Subresource != "" || entry.FieldsV1 == nil {
+	if entry.Operation != metav1.ManagedFieldsOperationUpdate || entry.Subresource != "" {
 		return false
 	}
-	raw, _ := entry.FieldsV1.MarshalJSON()
-	if compacted := ""; json.Unmarshal(raw, &compacted) == nil { // the controller's cache stores a string
-		raw = []byte(compacted)
+	set, _ := fieldset.Of(entry).Set() // an unreadable entry is empty, and proves nothing
+	metadata := set.WithPrefix(fieldpath.FieldNameElement("metadata"))
+	ownsMapAndKeys := func(name string) bool {
+		field := fieldpath.FieldNameElement(name)
+		return metadata.Members.Has(field) && !metadata.WithPrefix(field).Empty()
 	}
-	var fields struct {
-		Metadata map[string]map[string]any `json:"f:metadata"`
-	}
-	_ = json.Unmarshal(raw, &fields) // an unreadable entry proves nothing
-	return fields.Metadata["f:labels"]["."] != nil || fields.Metadata["f:annotations"]["."] != nil
+	return ownsMapAndKeys("labels") || ownsMapAndKeys("annotations")
 }
 
 // SourceConflict describes a conflict with an object for which ReadsKeyOf is true.

@@ -9,10 +9,10 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
-	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/fieldset"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
@@ -138,16 +138,15 @@ func (r fieldRecord) remove(path string, node any, applied sets.Set[string]) any
 	return node
 }
 
-// AppliedPaths returns the paths that a field manager, or any if it is "", has set by server-side apply.
+// AppliedPaths returns the paths that a field manager has set by server-side apply. If manager is "", it returns those
+// of all managers.
 func AppliedPaths(o manifest.Object, manager string) sets.Set[string] {
 	paths := sets.New[string]()
 	for _, entry := range o.Unstructured().GetManagedFields() {
-		if entry.Operation != metav1.ManagedFieldsOperationApply || entry.FieldsV1 == nil || (manager != "" && entry.Manager != manager) {
+		if entry.Operation != metav1.ManagedFieldsOperationApply || (manager != "" && entry.Manager != manager) {
 			continue
 		}
-		raw, _ := entry.FieldsV1.MarshalJSON()
-		var set fieldpath.Set
-		_ = set.FromJSON(strings.NewReader(string(raw))) // an unreadable entry manages nothing
+		set, _ := fieldset.Of(entry).Set() // an unreadable entry manages nothing
 		for elements := range set.All() {
 			path := ""
 			for _, e := range elements {

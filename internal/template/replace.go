@@ -9,7 +9,7 @@ import (
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 
 	"zaentrum.io/zae/api/v1alpha1"
-	"zaentrum.io/zae/internal/base/lazy"
+	"zaentrum.io/zae/internal/kube/fieldset"
 	"zaentrum.io/zae/internal/kube/manifest"
 )
 
@@ -44,18 +44,19 @@ func ignoresKeys(ignoreFields []string) bool {
 	return slices.ContainsFunc(ignoreFields, func(path string) bool { return within(path, "data", "binaryData") })
 }
 
-// keysField matches the keys of a Secret or ConfigMap in managed fields, which the controller's cache stores as a string.
-var keysField = lazy.Regexp(`"f:(data|binaryData)\\?":`)
-
+// otherManagerOfKeys reports whether an entry shows that another client has set keys of a Secret or ConfigMap. An
+// unreadable entry counts as well, because recreating the object could lose those keys.
 func otherManagerOfKeys(entry metav1.ManagedFieldsEntry) bool {
 	if entry.Manager == FieldManager || entry.FieldsV1 == nil {
 		return false
 	}
-	raw, err := entry.FieldsV1.MarshalJSON()
-	return err != nil || keysField().Match(raw)
+	fields := fieldset.Of(entry)
+	_, readable := fields.Set()
+	return !readable || fields.Owns("data") || fields.Owns("binaryData")
 }
 
-// immutableFields lists the common ones by kind and group, to predict a change without a dry run.
+// immutableFields lists the common immutable fields by kind and group, so that a replacement can be predicted without a
+// dry run.
 var immutableFields = map[string][]string{
 	"RoleBinding.rbac.authorization.k8s.io":        {"roleRef"},
 	"ClusterRoleBinding.rbac.authorization.k8s.io": {"roleRef"},
