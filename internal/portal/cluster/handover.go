@@ -15,6 +15,7 @@ import (
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/fieldset"
 )
 
 // DeclaredFields returns the top-level spec fields that an external manager applies, client-side or server-side.
@@ -23,7 +24,7 @@ func (r *Resource) DeclaredFields() []string {
 	declared := slices.Collect(maps.Keys(spec))
 	for _, e := range r.Object.GetManagedFields() {
 		if v1alpha1.AppliesSpec(e) {
-			for field := range object.Child(fieldSet(e), "f:spec") {
+			for field := range specFields(e) {
 				declared = append(declared, strings.TrimPrefix(field, "f:"))
 			}
 		}
@@ -87,7 +88,8 @@ func (r *Resource) transferOwnership(fields []string) {
 	if from < 0 || to < 0 {
 		return
 	}
-	ours, theirs := fieldSet(entries[from]), fieldSet(entries[to])
+	ours := fieldset.Of(entries[from]).Tree()
+	theirs := fieldset.Of(entries[to]).Tree()
 	delete(object.Child(theirs, "f:spec"), "f:suspend") // it may be left from an earlier handover
 	for _, field := range fields {
 		if _, found, _ := unstructured.NestedFieldNoCopy(r.Object.Object, "spec", field); found {
@@ -95,7 +97,8 @@ func (r *Resource) transferOwnership(fields []string) {
 		}
 	}
 	delete(ours, "f:spec")
-	entries[from].FieldsV1, entries[to].FieldsV1 = encodeFieldSet(ours), encodeFieldSet(theirs)
+	entries[from].FieldsV1 = fieldset.EncodeTree(ours)
+	entries[to].FieldsV1 = fieldset.EncodeTree(theirs)
 	r.Object.SetManagedFields(entries)
 }
 

@@ -22,7 +22,7 @@ type ownership struct {
 func valuesOwnership(entries []metav1.ManagedFieldsEntry, applier int) ownership {
 	var spec ownership
 	for i, entry := range entries {
-		fields := object.Map(fieldSet(entry)["f:spec"])
+		fields := specFields(entry)
 		if i == applier {
 			spec.applier = fields
 		} else {
@@ -47,7 +47,7 @@ func (o ownership) child(key string) ownership {
 
 // removable reports whether the apply removes the field, with all that it contains, if the file omits it.
 func (o ownership) removable() bool {
-	if inSchema := len(o.path) == 1; inSchema { // such a field belongs to each manager of a key in it
+	if inSchema := len(o.path) == 1; inSchema { // a field of the schema belongs to every manager that owns a key in it
 		return len(o.others) == 0
 	}
 	return ownsField(o.applier) && !slices.ContainsFunc(o.others, ownsField)

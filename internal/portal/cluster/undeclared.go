@@ -10,6 +10,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
 	"zaentrum.io/zae/internal/kube/apply/object"
+	"zaentrum.io/zae/internal/kube/fieldset"
 )
 
 // Undeclared returns the parts of the spec that an apply cannot remove, because the addon's file has not set them.
@@ -19,7 +20,7 @@ func (r *Resource) Undeclared() []apitype.UndeclaredFields {
 	addKeys(declared, lastApplied, "")
 	for _, e := range r.Object.GetManagedFields() {
 		if appliesFile(e) {
-			addKeys(declared, object.Map(fieldSet(e)["f:spec"]), "f:")
+			addKeys(declared, specFields(e), "f:")
 		}
 	}
 	object.Child(declared, "chart", "ref") // every file has it, and it can hold a credential
@@ -32,7 +33,7 @@ func (r *Resource) Undeclared() []apitype.UndeclaredFields {
 // appliesFile reports whether an entry is a server-side apply of the addon's file. Another applier, which does not name
 // the chart, keeps its own fields.
 func appliesFile(e metav1.ManagedFieldsEntry) bool {
-	return v1alpha1.AppliesSpec(e) && object.Map(fieldSet(e)["f:spec"])["f:chart"] != nil
+	return v1alpha1.AppliesSpec(e) && fieldset.Of(e).Owns("spec", "chart")
 }
 
 // addKeys adds the keys of tree that have a prefix to a tree of keys, without that prefix.
