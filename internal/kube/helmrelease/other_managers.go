@@ -7,6 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
+	"zaentrum.io/zae/internal/kube/fieldset"
 )
 
 // WorkloadManager names the tool other than Helm that applies a workload's whole manifest, or returns "". Scaling,
@@ -16,10 +17,10 @@ func WorkloadManager(o metav1.Object) string {
 		return tool
 	}
 	for _, entry := range o.GetManagedFields() {
-		if entry.Operation != metav1.ManagedFieldsOperationApply || entry.Manager == "helm" || entry.FieldsV1 == nil {
+		if entry.Operation != metav1.ManagedFieldsOperationApply || entry.Manager == "helm" {
 			continue
 		}
-		if fields, _ := entry.FieldsV1.MarshalJSON(); bytes.Contains(fields, []byte(`"f:selector"`)) {
+		if fieldset.Of(entry).Owns("spec", "selector") {
 			return "the field manager " + entry.Manager
 		}
 	}

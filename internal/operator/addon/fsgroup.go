@@ -1,17 +1,18 @@
 package addon
 
 import (
-	"bytes"
-	"encoding/json"
 	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"zaentrum.io/zae/internal/kube/fieldset"
 )
 
-// preserveModes keeps the kubelet from making a restore's second copy of the files readable, unless the chart has chosen a policy.
-// It reports whether it has changed the Deployment. That would roll the pods, so one stop sets the policy and a later one removes it.
+// preserveModes sets fsGroupChangePolicy while it is needed, so that the kubelet does not make a restore's second copy of
+// the files readable. It leaves a policy that the chart has chosen, and reports whether it has changed the Deployment.
+// Such a change would restart running pods, so the policy is set when the addon is stopped, and removed at a later stop.
 func preserveModes(d *appsv1.Deployment, needed bool) bool {
 	pod := &d.Spec.Template.Spec
 	security := pod.SecurityContext
@@ -34,8 +35,7 @@ func preserveModes(d *appsv1.Deployment, needed bool) bool {
 // policyManagers returns the field managers of fsGroupChangePolicy.
 func policyManagers(entries []metav1.ManagedFieldsEntry) (managers []string) {
 	for _, entry := range entries {
-		fields, _ := json.Marshal(entry.FieldsV1) // decoded from JSON, so it cannot fail
-		if bytes.Contains(fields, []byte(`"f:fsGroupChangePolicy"`)) {
+		if fieldset.Of(entry).Owns("spec", "template", "spec", "securityContext", "fsGroupChangePolicy") {
 			managers = append(managers, entry.Manager)
 		}
 	}

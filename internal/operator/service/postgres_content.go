@@ -73,10 +73,10 @@ func (p *pass) existingDatabase(in input) (kept servicesv1.Database, _ error) {
 	if in.Locale != "" && !choosesLocale(in.overrides) && parseLocale(in.Locale) != current.Locale {
 		return kept, pending.Rejected(serviceplan.ErrLocaleChange)
 	}
-	if applied(in.live, "encoding") {
+	if appliedInBootstrap(in.live, "encoding") {
 		kept.Locale = current.Locale
 	}
-	if applied(in.live, "database") {
+	if appliedInBootstrap(in.live, "database") {
 		kept.Name = current.Name
 		kept.Owner = current.Owner
 	}

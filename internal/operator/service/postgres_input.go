@@ -1,7 +1,6 @@
 package service
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"fmt"
@@ -13,6 +12,7 @@ import (
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/base/imageref"
+	"zaentrum.io/zae/internal/kube/fieldset"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/serviceplan"
@@ -100,23 +100,31 @@ func (p *pass) preparePostgres(ctx context.Context, in *input) (err error) {
 	return nil
 }
 
-// applied reports whether zae has set a field of the Cluster.
-func applied(cluster *unstructured.Unstructured, field string) bool {
-	return slices.ContainsFunc(cluster.GetManagedFields(), func(f metav1.ManagedFieldsEntry) bool {
-		return f.Manager == LeaderElectionID && manages(f, field)
+// applied reports whether zae has set the field at a path below the Cluster's spec.
+func applied(cluster *unstructured.Unstructured, path ...string) bool {
+	return slices.ContainsFunc(cluster.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
+		return entry.Manager == LeaderElectionID && ownsInSpec(entry, path)
 	})
 }
 
-// setByOthers reports whether another client has set a field of the Cluster, which may be nil. A default of the CRD has
-// no manager.
-func setByOthers(cluster *unstructured.Unstructured, field string) bool {
-	return cluster != nil && slices.ContainsFunc(cluster.GetManagedFields(), func(f metav1.ManagedFieldsEntry) bool {
-		return f.Manager != LeaderElectionID && manages(f, field)
+// appliedInBootstrap reports whether zae has set a field of any bootstrap method. A restored Cluster names its database
+// under recovery, and managed.overrides can select any method.
+func appliedInBootstrap(cluster *unstructured.Unstructured, field string) bool {
+	return applied(cluster, "bootstrap", "initdb", field) ||
+		applied(cluster, "bootstrap", "recovery", field) ||
+		applied(cluster, "bootstrap", "pg_basebackup", field)
+}
+
+// setByOthers reports whether another client has set the field at a path below the spec of the Cluster, which may be nil.
+// A default from the CRD does not count, because it has no manager.
+func setByOthers(cluster *unstructured.Unstructured, path ...string) bool {
+	return cluster != nil && slices.ContainsFunc(cluster.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
+		return entry.Manager != LeaderElectionID && ownsInSpec(entry, path)
 	})
 }
 
-func manages(f metav1.ManagedFieldsEntry, field string) bool {
-	return f.FieldsV1 != nil && bytes.Contains(f.FieldsV1.GetRawBytes(), []byte(`"f:`+field+`"`))
+func ownsInSpec(entry metav1.ManagedFieldsEntry, path []string) bool {
+	return fieldset.Of(entry).Owns(append([]string{"spec"}, path...)...)
 }
 
 // defaultPostgresImage asks CloudNativePG for its default image, which an admin may have pointed to a mirror.

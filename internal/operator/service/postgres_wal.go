@@ -86,7 +86,7 @@ func (in input) hasReplicas() bool {
 // userSets reports whether a field of the Cluster's spec is in managed.overrides, or was set on the Cluster itself.
 func (in input) userSets(path ...string) bool {
 	_, overridden := values.Get(in.overrides, path)
-	return overridden || setByOthers(in.live, path[len(path)-1])
+	return overridden || setByOthers(in.live, path...)
 }
 
 func (in input) userSetsParameter(names ...string) bool {
