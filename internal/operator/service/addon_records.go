@@ -55,7 +55,7 @@ func (p *pass) dataObjects(ctx context.Context, primary servicesv1.ObjectReferen
 		}
 		return []client.Object{live}, nil
 	}
-	pvcs, err := p.releaseVolumes(ctx, primary)
+	pvcs, err := releaseVolumes(ctx, p.Scope, primary)
 	if err != nil {
 		return nil, err
 	}

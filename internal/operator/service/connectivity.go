@@ -23,7 +23,7 @@ func (p *pass) monitorConnection(c connection.Connection, ready bool) {
 // awaitFirstCheck keeps a service from becoming ready before its connection has been checked. The result does not matter,
 // because consumers may reach a server that the controller cannot.
 func (p *pass) awaitFirstCheck() error {
-	if result, watched := p.monitor.Result(p.Key); watched && result == nil && !p.wasReady() {
+	if result, watched := p.monitor.Result(p.Key); watched && result == nil && !p.WasReady() {
 		return pending.Waiting("CheckingConnection", "checking the connection")
 	}
 	return nil

@@ -26,12 +26,14 @@ var postgresDriver = driver{
 	spec:         postgresSpec,
 	connect:      connectPostgres,
 	pods:         func(name string) labels.Set { return labels.Set{upstream.LabelCluster: name} },
-	volumes: func(name string) labels.Set {
-		return labels.Set{upstream.LabelCluster: name, "cnpg.io/pvcRole": "PG_DATA"}
-	},
-	storage: postgresStorage,
+	volumes:      postgresVolumes,
+	storage:      postgresStorage,
 
 	limitsResources: true,
+}
+
+func postgresVolumes(name string) labels.Set {
+	return labels.Set{upstream.LabelCluster: name, "cnpg.io/pvcRole": "PG_DATA"}
 }
 
 // smartShutdownSeconds is how long a stopping server refuses new connections while it waits for open ones. A pool never

@@ -50,7 +50,7 @@ func (p *pass) reportDatastore(result error) {
 		return // the reconcile is repeated, and must still see whether the datastore was ready
 	}
 	conditions := &p.Service.Status.Conditions
-	hasWorked := p.wasReady() || meta.IsStatusConditionTrue(*conditions, servicesv1.ConditionDegraded)
+	hasWorked := p.WasReady() || meta.IsStatusConditionTrue(*conditions, servicesv1.ConditionDegraded)
 	p.setResult(servicesv1.ConditionDatastoreReady, result)
 	// Extensions are created only on a ready server, and again after each restore.
 	serverReady := result == nil || pending.Classify(result).Subject.Kind == serviceplan.KindDatabase

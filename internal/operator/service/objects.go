@@ -60,18 +60,6 @@ func (p *pass) isForeign(ctx context.Context, o servicesv1.ObjectReference) (boo
 	return live != nil && !p.Owns(live), nil
 }
 
-// activeObject returns nil unless the object exists, belongs to the service and is not being deleted.
-func (p *pass) activeObject(ctx context.Context, o servicesv1.ObjectReference) (*unstructured.Unstructured, error) {
-	live, err := p.GetObject(ctx, o)
-	if err != nil {
-		return nil, err
-	}
-	if live == nil || !p.Owns(live) || live.GetDeletionTimestamp() != nil {
-		return nil, nil
-	}
-	return live, nil
-}
-
 // applyObjects creates or updates the objects of a managed service.
 func (p *pass) applyObjects(ctx context.Context) error {
 	in, err := newInput(p.Service, p.references)

@@ -76,7 +76,7 @@ func (p *pass) checkRestored(ctx context.Context, c connection.Connection, d *da
 
 // ownedCluster returns nil unless a Cluster exists, belongs to the service and is not being deleted.
 func (p *pass) ownedCluster(ctx context.Context, name string) (*unstructured.Unstructured, error) {
-	return p.activeObject(ctx, servicesv1.ObjectReference{Kind: serviceplan.KindCluster, Name: name})
+	return p.ActiveObject(ctx, servicesv1.ObjectReference{Kind: serviceplan.KindCluster, Name: name})
 }
 
 // reconcileBackups runs after the Cluster has been applied and checked, with the result of those steps, and returns the

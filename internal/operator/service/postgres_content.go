@@ -118,7 +118,7 @@ func (p *pass) sourceLocale(ctx context.Context) (locale servicesv1.Locale, _ er
 		return parseLocale(upstream.DefaultLocale), nil
 	}
 	if err != nil {
-		p.retryVerification()
+		p.RetryVerification()
 		return locale, pending.Blocked(servicesv1.ReasonVerificationFailed, "cannot read the locale of the database to copy: %v; fix the cause, or choose one with --locale", err)
 	}
 	return described.Locale, nil

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/pending"
@@ -26,7 +27,7 @@ func (p *pass) createExtensions(ctx context.Context, d *datastore) error {
 	names := servicesv1.ResolveExtensions(p.Service.Spec.Managed.ExtensionNames())
 	// CloudNativePG applies a Database only once, so a database that a restore puts in place needs a new one.
 	if len(names) == 0 || p.restoresAddon {
-		return p.detach(ctx, ref)
+		return p.removeDatabase(ctx, ref)
 	}
 	if d.notReady == nil {
 		d.waitFor(p.applyExtensions(ctx, d, ref, names))
@@ -44,7 +45,7 @@ func (p *pass) applyExtensions(ctx context.Context, d *datastore, ref servicesv1
 	}
 
 	database := upstream.DatabaseOf(d.object)
-	live, err := p.attach(ctx, d.object, ref, tree{
+	live, err := p.Attach(ctx, d.object, ref, tree{
 		"cluster":               tree{"name": d.Name},
 		"name":                  database.Name,
 		"owner":                 database.Owner,
@@ -74,4 +75,21 @@ func (p *pass) applyExtensions(ctx context.Context, d *datastore, ref servicesv1
 	}
 
 	return notReady(ref, cmp.Or(upstream.StringAt(status, "message"), "creating the extensions "+strings.Join(names, ", ")))
+}
+
+// removeDatabase deletes the Database resource, which leaves the database itself in place. Only an earlier spec or
+// a restore can have left such a resource, so it sends no request otherwise.
+func (p *pass) removeDatabase(ctx context.Context, o servicesv1.ObjectReference) error {
+	hasEarlierSpec := p.Service.Generation > 1 || p.Service.Status.TakenBack
+	if !hasEarlierSpec && !p.restoresAddon {
+		return nil
+	}
+	live, err := p.ActiveObject(ctx, o)
+	if err != nil {
+		return err
+	}
+	if live == nil {
+		return nil
+	}
+	return client.IgnoreNotFound(p.DeleteObject(ctx, live))
 }

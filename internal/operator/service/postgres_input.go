@@ -161,7 +161,7 @@ func (p *pass) unreachableSize(ctx context.Context, in input) (string, error) {
 	if applied == "" || !serviceplan.Smaller(desired, applied) {
 		return "", nil
 	}
-	volumes, err := p.describeVolumes(ctx, in.Name, "")
+	volumes, err := describeVolumes(ctx, p.Scope, postgresVolumes(in.Name), "")
 	if err != nil {
 		return "", err
 	}

@@ -80,7 +80,7 @@ func (p *pass) reportDisconnected(d *datastore, replica *servicesv1.Disconnected
 	if remaining := replicaGrace - p.Now().Sub(replica.Since.Time); remaining > 0 {
 		p.RequeueWithin(min(remaining, maxReadinessPoll))
 		// The grace period only keeps a service ready. Becoming ready tells an admin that the next node may be drained.
-		if !p.wasReady() {
+		if !p.WasReady() {
 			d.waitFor(notReady(d.ObjectReference, "replica "+replica.Name+" does not stream yet"))
 		}
 		return
@@ -105,7 +105,7 @@ func replicates(d *datastore, recorded *servicesv1.Replication) bool {
 // observeInstances reads the volumes and pods of a Cluster, and asks its primary which replicas stream.
 func (p *pass) observeInstances(ctx context.Context, c connection.Connection, d *datastore) (instanceState, error) {
 	state := instanceState{primary: d.stringField("status.currentPrimary"), volumes: map[string]string{}}
-	pvcs, err := p.listVolumes(ctx, d.Name)
+	pvcs, err := p.ListVolumes(ctx, postgresVolumes(d.Name))
 	if err != nil {
 		return state, err
 	}

@@ -31,7 +31,7 @@ func (p *pass) leavesRecord() bool {
 		return false
 	}
 	leftoverSetting := serviceplan.RestrictsAdopted(s) && s.Status.Applied.Restricted != serviceplan.Primary(s).String()
-	return len(serviceplan.Owned(s)) > 0 || len(s.Status.UsedBy) > 0 || p.switching() || leftoverSetting
+	return len(serviceplan.Owned(s)) > 0 || len(s.Status.UsedBy) > 0 || p.Switching() || leftoverSetting
 }
 
 // keep leaves the remaining objects and the connection Secret in place, and writes the record.
@@ -121,7 +121,7 @@ func (p *pass) keepRunning(ctx context.Context, primary servicesv1.ObjectReferen
 	if primary.Kind != serviceplan.KindCluster {
 		return nil
 	}
-	live, err := p.activeObject(ctx, primary)
+	live, err := p.ActiveObject(ctx, primary)
 	if err != nil {
 		return err
 	}
@@ -162,7 +162,7 @@ func (p *pass) remainingSecrets(ctx context.Context) (secrets []client.Object, _
 		if o.Kind != serviceplan.KindSecret {
 			continue
 		}
-		live, err := p.activeObject(ctx, o)
+		live, err := p.ActiveObject(ctx, o)
 		if err != nil {
 			return nil, err
 		}

@@ -58,16 +58,10 @@ func (p *pass) checkReadiness(ctx context.Context, d *datastore, service string)
 	return p.awaitNewPassword(ctx, d)
 }
 
-// wasReady reports whether an earlier reconcile found the datastore ready with the current spec.
-func (p *pass) wasReady() bool {
-	c := meta.FindStatusCondition(p.Service.Status.Conditions, servicesv1.ConditionDatastoreReady)
-	return c != nil && c.Status == metav1.ConditionTrue && c.ObservedGeneration == p.Service.Generation
-}
-
 // awaitEndpoint keeps a datastore from becoming ready before its Service has a ready endpoint. Kubernetes maintains at
 // least one EndpointSlice for every Service with a selector.
 func (p *pass) awaitEndpoint(ctx context.Context, d *datastore, service string) error {
-	if p.wasReady() {
+	if p.WasReady() {
 		return nil
 	}
 	var list discoveryv1.EndpointSliceList

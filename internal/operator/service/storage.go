@@ -9,11 +9,13 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/pending"
+	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
@@ -45,7 +47,7 @@ func (p *pass) checkStorage(ctx context.Context, name string, deployed, desired 
 		status.Storage = nil
 		return nil
 	}
-	volumes, err := p.describeVolumes(ctx, name, request.Class)
+	volumes, err := describeVolumes(ctx, p.Scope, p.driver.volumes(name), request.Class)
 	if err != nil {
 		return err
 	}
@@ -54,16 +56,9 @@ func (p *pass) checkStorage(ctx context.Context, name string, deployed, desired 
 	return pending.Rejected(serviceplan.CheckStorage(volumes.summary, p.requestedStorage(deployed).Size, request))
 }
 
-// listVolumes returns the PVCs of a managed datastore, including terminating ones.
-func (p *pass) listVolumes(ctx context.Context, name string) ([]corev1.PersistentVolumeClaim, error) {
-	var list corev1.PersistentVolumeClaimList
-	err := p.Live.List(ctx, &list, client.InNamespace(p.Service.Namespace), client.MatchingLabels(p.driver.volumes(name)))
-	return list.Items, err
-}
-
 // describeVolumes reads the volumes of a managed datastore and their storage class.
-func (p *pass) describeVolumes(ctx context.Context, name, requestedClass string) (v dataVolumes, _ error) {
-	pvcs, err := p.listVolumes(ctx, name)
+func describeVolumes(ctx context.Context, p *scope.Scope, selector labels.Set, requestedClass string) (v dataVolumes, _ error) {
+	pvcs, err := p.ListVolumes(ctx, selector)
 	if err != nil {
 		return v, err
 	}

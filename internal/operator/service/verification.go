@@ -3,9 +3,6 @@ package service
 import (
 	"context"
 	"errors"
-	"time"
-
-	"k8s.io/apimachinery/pkg/api/meta"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/archive"
@@ -49,7 +46,7 @@ func (p *pass) checkReplacement(ctx context.Context, next connection.Connection)
 	for _, d := range replaced {
 		err := p.checkDistinct(ctx, next, d)
 		if errors.Is(err, connection.ErrSameServer) {
-			p.retryVerification()
+			p.RetryVerification()
 			return pending.Blocked(servicesv1.ReasonDatastoreInUse,
 				"the new connection leads to %s or a replica of it, which would be deleted; change the connection or set deletionPolicy to Retain", d)
 		}
@@ -89,20 +86,11 @@ func (p *pass) replacedDatastores(ctx context.Context) (replaced []*datastore, _
 }
 
 func (p *pass) unverified(kept *datastore, what string, cause error) error {
-	p.retryVerification()
+	p.RetryVerification()
 	revert := "revert the spec"
 	if p.Service.Mode() != servicesv1.ModeManaged {
 		revert = "go back with zae service update " + p.Service.Ref().String() + " --mode managed"
 	}
 	return pending.Blocked(servicesv1.ReasonVerificationFailed,
 		"%s is kept: %s: %v; fix the cause, or %s; --skip-verify would permanently delete %[1]s without this check", kept, what, cause, revert)
-}
-
-// retryVerification backs off with the age of the migration, since no watch reports that a server has become reachable.
-func (p *pass) retryVerification() {
-	delay := time.Minute
-	if c := meta.FindStatusCondition(p.Service.Status.Conditions, servicesv1.ConditionMigrating); c != nil {
-		delay = min(max(p.Now().Sub(c.LastTransitionTime.Time)/4, time.Second), delay)
-	}
-	p.RequeueWithin(delay)
 }

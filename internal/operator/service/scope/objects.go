@@ -39,6 +39,18 @@ func (p *Scope) GetObject(ctx context.Context, o servicesv1.ObjectReference) (*u
 	return u, nil
 }
 
+// ActiveObject returns nil unless the object exists, belongs to the service and is not being deleted.
+func (p *Scope) ActiveObject(ctx context.Context, o servicesv1.ObjectReference) (*unstructured.Unstructured, error) {
+	live, err := p.GetObject(ctx, o)
+	if err != nil {
+		return nil, err
+	}
+	if live == nil || !p.Owns(live) || live.GetDeletionTimestamp() != nil {
+		return nil, nil
+	}
+	return live, nil
+}
+
 // remember keeps an upstream resource for the following steps. It omits Secrets, which are also written as typed objects.
 func (p *Scope) remember(kind, name string, u *unstructured.Unstructured) {
 	if p.Objects != nil && kind != serviceplan.KindSecret {

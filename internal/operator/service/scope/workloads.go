@@ -21,6 +21,13 @@ func (p *Scope) ListPods(ctx context.Context, selector labels.Set) ([]corev1.Pod
 	return list.Items, err
 }
 
+// ListVolumes lists the PVCs that match a selector, including terminating ones.
+func (p *Scope) ListVolumes(ctx context.Context, selector labels.Set) ([]corev1.PersistentVolumeClaim, error) {
+	var list corev1.PersistentVolumeClaimList
+	err := p.Live.List(ctx, &list, client.InNamespace(p.Service.Namespace), client.MatchingLabels(selector))
+	return list.Items, err
+}
+
 // ActivePods lists the pods that can still have a connection. That includes terminating pods, which a Deployment's
 // status does not count.
 func (p *Scope) ActivePods(ctx context.Context, selector labels.Set) ([]corev1.Pod, error) {
