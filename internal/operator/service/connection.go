@@ -60,7 +60,8 @@ func (p *pass) connect(ctx context.Context) error {
 	recordAddress(status, c)
 	p.monitorConnection(c, d.notReady == nil)
 
-	if err := p.checkReplicas(ctx, c, d); err != nil {
+	replicas := replicaChecker{p.Scope}
+	if err := replicas.check(ctx, c, d); err != nil {
 		return err
 	}
 	if d.notReady != nil {

@@ -39,7 +39,7 @@ type driver struct {
 	// credentials fills in any other data of the generated Secret.
 	credentials func(in input, data scope.SecretData)
 	// prepare reads what spec needs from the cluster. It is optional.
-	prepare func(p *pass, ctx context.Context, in *input) error
+	prepare func(ctx context.Context, s *scope.Scope, in *input) error
 	// spec returns the spec of an upstream resource, or the values of a release.
 	spec func(in input, kind string) tree
 	// connect returns the connection of a managed or adopted datastore, with the name of its Service as the host.

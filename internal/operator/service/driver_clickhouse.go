@@ -35,7 +35,7 @@ var clickHouseDriver = driver{
 	pods:        clickHouseLabels,
 	volumes:     clickHouseLabels,
 	storage:     pvcRequest("dataVolumeClaimSpec"),
-	prepare:     (*pass).keepKeeperIdentity,
+	prepare:     keepKeeperIdentity,
 
 	restrictsPods:    true,
 	publishWhenReady: true, // until then, the operator may drop the database default to replace it

@@ -22,7 +22,7 @@ var postgresDriver = driver{
 	bindingType:  "postgresql",
 	protocol:     connection.Postgres,
 	referencedBy: servicesv1.KindGateway,
-	prepare:      (*pass).preparePostgres,
+	prepare:      preparePostgres,
 	spec:         postgresSpec,
 	connect:      connectPostgres,
 	pods:         func(name string) labels.Set { return labels.Set{upstream.LabelCluster: name} },

@@ -114,8 +114,8 @@ func (p *pass) restoreSource(ctx context.Context, database string) (string, erro
 	if restored == nil || restored.Archive == "" {
 		return "", nil
 	}
-	archive, err := p.backups().GetArchive(ctx, restored.Archive)
-	return archive.Spec.Service, err
+	source, err := archives(p.Scope).GetArchive(ctx, restored.Archive)
+	return source.Spec.Service, err
 }
 
 // gatewayKeyInUse returns the key that the newest instance of the gateway encrypts with, if there is one, and the name

@@ -16,7 +16,7 @@ const keeperIdentity = "keeper-identity"
 
 // keepKeeperIdentity saves the identity that Keeper's stored access lists name, and passes it to a recreated
 // ClickHouseCluster. The operator keeps the volumes, but its Secret is deleted with the cluster.
-func (p *pass) keepKeeperIdentity(ctx context.Context, in *input) error {
+func keepKeeperIdentity(ctx context.Context, p *scope.Scope, in *input) error {
 	name := in.Name + "-clickhouse"
 	current, err := p.GetSecret(ctx, name)
 	if err != nil {

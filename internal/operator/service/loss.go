@@ -48,7 +48,7 @@ func (p *pass) checkSameDatabase(d *datastore) error {
 	if known := status.Database; known != nil && known.SystemID != "" && known.SystemID != current.SystemID {
 		switch recreated := status.DatabaseUID != d.UID; {
 		case current.SystemID == "" && recreated:
-			return p.restorer().AwaitSystemID()
+			return restorer(p.Scope).AwaitSystemID()
 		case current.SystemID == "":
 			return nil
 		case recreated:

@@ -89,10 +89,11 @@ func (p *pass) applyObjects(ctx context.Context) error {
 	}
 
 	if p.driver.prepare != nil {
-		if err := p.driver.prepare(p, ctx, &in); err != nil {
+		if err := p.driver.prepare(ctx, p.Scope, &in); err != nil {
 			return err
 		}
 	}
+	p.restoresAddon = in.postgres.superuserAccess
 
 	refusal := p.checkChange(ctx, in)
 	for i := range p.Service.Status.Applied.Objects {

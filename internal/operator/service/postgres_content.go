@@ -19,12 +19,12 @@ import (
 
 // prepareContent decides what a Cluster starts with: an archive, or an empty database with a locale. An existing Cluster
 // keeps describing the database that it has, because its connection is derived from that.
-func (p *pass) prepareContent(ctx context.Context, in *input) error {
+func (p clusterPreparer) prepareContent(ctx context.Context, in *input) error {
 	status := &p.Service.Status
 	out := &in.postgres
 	recovering := upstream.StringAt(in.deployed, "bootstrap.recovery.source") == restore.Source
 	if serviceplan.Restoring(p.Service) && (!recovering || status.Restore == nil) {
-		if err := p.restorer().Advance(ctx, in.live, nil); err != nil {
+		if err := restorer(p.Scope).Advance(ctx, in.live, nil); err != nil {
 			return err
 		}
 	}
@@ -50,7 +50,7 @@ func (p *pass) prepareContent(ctx context.Context, in *input) error {
 }
 
 // desiredDatabase returns the restored or existing database, or the locale of a new one.
-func (p *pass) desiredDatabase(ctx context.Context, in input, recovering bool) (servicesv1.Database, error) {
+func (p clusterPreparer) desiredDatabase(ctx context.Context, in input, recovering bool) (servicesv1.Database, error) {
 	status := &p.Service.Status
 	switch {
 	case serviceplan.Restoring(p.Service), recovering && status.Restore != nil:
@@ -68,7 +68,7 @@ func (p *pass) desiredDatabase(ctx context.Context, in input, recovering bool) (
 }
 
 // existingDatabase returns those parts of a Cluster's database that zae has to keep applying.
-func (p *pass) existingDatabase(in input) (kept servicesv1.Database, _ error) {
+func (p clusterPreparer) existingDatabase(in input) (kept servicesv1.Database, _ error) {
 	current := upstream.DatabaseOf(in.live)
 	if in.Locale != "" && !choosesLocale(in.overrides) && parseLocale(in.Locale) != current.Locale {
 		return kept, pending.Rejected(serviceplan.ErrLocaleChange)
@@ -102,9 +102,9 @@ func parseLocale(name string) servicesv1.Locale {
 	return servicesv1.Locale{Encoding: "UTF8", Collate: upstream.DefaultLocale, CType: upstream.DefaultLocale, Provider: "icu", ProviderLocale: name}
 }
 
-// sourceLocale asks the database that is about to be copied. If the controller may not connect, the copy's own check
-// reports a difference.
-func (p *pass) sourceLocale(ctx context.Context) (locale servicesv1.Locale, _ error) {
+// sourceLocale queries the locale of the database that is about to be copied. If the controller is not allowed to connect,
+// it returns the default locale, and the copy's own check reports any difference.
+func (p clusterPreparer) sourceLocale(ctx context.Context) (locale servicesv1.Locale, _ error) {
 	published, err := p.RequireSecret(ctx, p.Service.Ref().ConnectionSecretName(), servicesv1.KeyURI)
 	if err != nil {
 		return locale, err

@@ -11,26 +11,35 @@ import (
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/pending"
+	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
 const reasonExtensionFailed = "ExtensionFailed"
 
-// createExtensions has CloudNativePG create managed.extensions, and records in d whether it has. Unlike the SQL in
-// bootstrap.initdb, a Database resource also works for an existing database. The first connection is held until then.
-func (p *pass) createExtensions(ctx context.Context, d *datastore) error {
+// extensionManager maintains the Database resource through which CloudNativePG creates managed.extensions. Unlike the SQL
+// in bootstrap.initdb, that resource also works for an existing database.
+type extensionManager struct {
+	*scope.Scope
+	// restoresAddon is true while the restore of an addon replaces the database.
+	restoresAddon bool
+}
+
+// sync requests the extensions, and marks d as not ready until they exist. For a service that has not published a
+// connection yet, it also returns an error until then, so that no consumer starts without them.
+func (p extensionManager) sync(ctx context.Context, d *datastore) error {
 	if d.Kind != serviceplan.KindCluster || d.adopted {
 		return nil
 	}
 	ref := servicesv1.ObjectReference{Kind: serviceplan.KindDatabase, Name: d.Name + "-extensions"}
 	names := servicesv1.ResolveExtensions(p.Service.Spec.Managed.ExtensionNames())
-	// CloudNativePG applies a Database only once, so a database that a restore puts in place needs a new one.
+	// CloudNativePG applies a Database only once, so a restored database needs a new resource.
 	if len(names) == 0 || p.restoresAddon {
 		return p.removeDatabase(ctx, ref)
 	}
 	if d.notReady == nil {
-		d.waitFor(p.applyExtensions(ctx, d, ref, names))
+		d.waitFor(p.apply(ctx, d, ref, names))
 	}
 	if p.Service.Status.Binding == nil {
 		return d.notReady
@@ -38,7 +47,7 @@ func (p *pass) createExtensions(ctx context.Context, d *datastore) error {
 	return nil
 }
 
-func (p *pass) applyExtensions(ctx context.Context, d *datastore, ref servicesv1.ObjectReference, names []string) error {
+func (p extensionManager) apply(ctx context.Context, d *datastore, ref servicesv1.ObjectReference, names []string) error {
 	var extensions []any
 	for _, name := range names {
 		extensions = append(extensions, tree{"name": name})
@@ -79,7 +88,7 @@ func (p *pass) applyExtensions(ctx context.Context, d *datastore, ref servicesv1
 
 // removeDatabase deletes the Database resource, which leaves the database itself in place. Only an earlier spec or
 // a restore can have left such a resource, so it sends no request otherwise.
-func (p *pass) removeDatabase(ctx context.Context, o servicesv1.ObjectReference) error {
+func (p extensionManager) removeDatabase(ctx context.Context, o servicesv1.ObjectReference) error {
 	hasEarlierSpec := p.Service.Generation > 1 || p.Service.Status.TakenBack
 	if !hasEarlierSpec && !p.restoresAddon {
 		return nil

@@ -20,11 +20,11 @@ type instanceState struct {
 	serving   bool
 	running   []string // the replicas that should stream
 	ready     []string // those that pass their readiness probe
-	answered  bool     // the query succeeded
-	streaming []string // its result
+	answered  bool     // the primary answered the query for its replicas
+	streaming []string // the replicas that it listed
 }
 
-// disconnected returns the replicas that the primary does not list. If it cannot be asked, their readiness decides.
+// disconnected returns the replicas that the primary does not list. If the query failed, it returns those that are not ready.
 func (s instanceState) disconnected() []string {
 	connected := s.ready
 	if s.answered {

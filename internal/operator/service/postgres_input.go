@@ -14,6 +14,7 @@ import (
 	"zaentrum.io/zae/internal/base/imageref"
 	"zaentrum.io/zae/internal/kube/fieldset"
 	"zaentrum.io/zae/internal/operator/service/pending"
+	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/serviceplan"
 	"zaentrum.io/zae/internal/values"
@@ -29,11 +30,21 @@ type postgresInput struct {
 	unreachableSize string
 	archive         string
 	restore         *servicesv1.RestoreStatus
-	defaults        tree // describe the database and limit its WAL, and yield to overrides
+	// defaults describe the database and limit its WAL. managed.overrides takes precedence over them.
+	defaults tree
+	// superuserAccess is true while the restore of an addon replaces the database.
 	superuserAccess bool
 }
 
-func (p *pass) preparePostgres(ctx context.Context, in *input) (err error) {
+// clusterPreparer reads what the spec of a managed Cluster depends on.
+type clusterPreparer struct{ *scope.Scope }
+
+func preparePostgres(ctx context.Context, s *scope.Scope, in *input) error {
+	return clusterPreparer{s}.prepare(ctx, in)
+}
+
+// prepare fills in in.postgres. During and after a restore, it also takes the default version and size from the archive.
+func (p clusterPreparer) prepare(ctx context.Context, in *input) (err error) {
 	live := in.live
 	if live != nil && !p.Owns(live) {
 		return pending.NameConflict(serviceplan.Primary(p.Service))
@@ -48,8 +59,7 @@ func (p *pass) preparePostgres(ctx context.Context, in *input) (err error) {
 	if err != nil {
 		return err
 	}
-	p.restoresAddon = published != nil && metav1.HasAnnotation(published.ObjectMeta, servicesv1.AnnotationSuperuserAccess)
-	out.superuserAccess = p.restoresAddon
+	out.superuserAccess = published != nil && metav1.HasAnnotation(published.ObjectMeta, servicesv1.AnnotationSuperuserAccess)
 
 	image := upstream.StringAt(in.overrides, "imageName")
 	overridesImage := image != "" || in.overrides["imageCatalogRef"] != nil
@@ -88,14 +98,14 @@ func (p *pass) preparePostgres(ctx context.Context, in *input) (err error) {
 		return err
 	}
 	if p.Service.Spec.Backup != nil {
-		if out.archive, err = p.backups().ChooseArchive(ctx, in.Name, live, image); err != nil {
+		if out.archive, err = archives(p.Scope).ChooseArchive(ctx, in.Name, live, image); err != nil {
 			return err
 		}
 	}
 
 	out.defaults = values.Overlay(out.defaults, walDefaults(*in))
 	if live == nil && out.archive != "" && p.Service.Status.Applied.Ref == "" {
-		return p.backups().CheckNoNewerArchive(ctx, in.Name)
+		return archives(p.Scope).CheckNoNewerArchive(ctx, in.Name)
 	}
 	return nil
 }
@@ -128,7 +138,7 @@ func ownsInSpec(entry metav1.ManagedFieldsEntry, path []string) bool {
 }
 
 // defaultPostgresImage asks CloudNativePG for its default image, which an admin may have pointed to a mirror.
-func (p *pass) defaultPostgresImage(ctx context.Context, name string) (string, error) {
+func (p clusterPreparer) defaultPostgresImage(ctx context.Context, name string) (string, error) {
 	u := upstream.New(serviceplan.KindCluster, name, tree{"instances": int64(1), "storage": tree{"size": serviceplan.DefaultStorage}})
 	u, err := p.Resource(serviceplan.KindCluster).Create(ctx, u, metav1.CreateOptions{DryRun: []string{metav1.DryRunAll}})
 	if err != nil {
@@ -153,9 +163,10 @@ func postgresImage(base, version string) (string, error) {
 	return upstream.WithTag(base, strings.Join(append([]string{version}, flavor...), "-")), nil
 }
 
-// unreachableSize detects a Cluster that asks for larger volumes than it has, after the service went back to their size.
-// CloudNativePG rejects the smaller size, and stops reconciling for as long as the resize fails.
-func (p *pass) unreachableSize(ctx context.Context, in input) (string, error) {
+// unreachableSize returns the size that a Cluster requests if its volumes never grew to it, and the user has reverted the
+// service to their actual size. Otherwise it returns "". The Cluster must keep that request with resizing turned off,
+// because CloudNativePG rejects a smaller size, and stops reconciling for as long as the resize fails.
+func (p clusterPreparer) unreachableSize(ctx context.Context, in input) (string, error) {
 	applied := upstream.StringAt(in.deployed, "storage.size")
 	desired := cmp.Or(upstream.StringAt(in.overrides, "storage.size"), in.Storage)
 	if applied == "" || !serviceplan.Smaller(desired, applied) {

@@ -17,6 +17,7 @@ import (
 	"zaentrum.io/zae/internal/kube/apply/object"
 	"zaentrum.io/zae/internal/kube/lostnode"
 	"zaentrum.io/zae/internal/operator/service/pending"
+	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/connection"
 	"zaentrum.io/zae/internal/service/serviceplan"
@@ -32,13 +33,16 @@ const (
 	replicaConfirmDelay = 500 * time.Millisecond
 )
 
-// switchPhases are the phases of a Cluster that changes its primary. They last until the former one has returned.
+// switchPhases are the phases of a Cluster that changes its primary. They last until the former primary has rejoined.
 var switchPhases = []string{"Failing over", "Switchover in progress"}
 
-// checkReplicas marks a managed PostgreSQL as not ready if a running replica does not stream from the primary, or if such
-// a replica was promoted. One that lacks WAL which the primary has removed can pass its readiness probe, and
-// CloudNativePG then reports a healthy Cluster.
-func (p *pass) checkReplicas(ctx context.Context, c connection.Connection, d *datastore) error {
+// replicaChecker follows the replication of a managed Cluster.
+type replicaChecker struct{ *scope.Scope }
+
+// check marks a managed PostgreSQL as not ready if a running replica does not stream from the primary, or if such
+// a replica was promoted. A replica that needs WAL which the primary has already removed can still pass its readiness
+// probe, and CloudNativePG then reports a healthy Cluster.
+func (p replicaChecker) check(ctx context.Context, c connection.Connection, d *datastore) error {
 	status := p.Service.Status.Datastore
 	if !replicates(d, status.Replication) {
 		status.DisconnectedReplica = nil
@@ -65,7 +69,7 @@ func (p *pass) checkReplicas(ctx context.Context, c connection.Connection, d *da
 	return nil
 }
 
-func (p *pass) reportFormerPrimaries(d *datastore) {
+func (p replicaChecker) reportFormerPrimaries(d *datastore) {
 	volumes := serviceplan.VolumesToKeep(&p.Service.Status)
 	if len(volumes) == 0 {
 		d.waitFor(notReady(d.ObjectReference, "the former primary does not stream yet"))
@@ -76,10 +80,11 @@ func (p *pass) reportFormerPrimaries(d *datastore) {
 	d.notReady = e
 }
 
-func (p *pass) reportDisconnected(d *datastore, replica *servicesv1.DisconnectedReplica, primary string) {
+func (p replicaChecker) reportDisconnected(d *datastore, replica *servicesv1.DisconnectedReplica, primary string) {
 	if remaining := replicaGrace - p.Now().Sub(replica.Since.Time); remaining > 0 {
 		p.RequeueWithin(min(remaining, maxReadinessPoll))
-		// The grace period only keeps a service ready. Becoming ready tells an admin that the next node may be drained.
+		// The grace period applies only to a service that is already ready, because an admin takes the return to Ready as
+		// the signal to drain the next node.
 		if !p.WasReady() {
 			d.waitFor(notReady(d.ObjectReference, "replica "+replica.Name+" does not stream yet"))
 		}
@@ -103,7 +108,7 @@ func replicates(d *datastore, recorded *servicesv1.Replication) bool {
 }
 
 // observeInstances reads the volumes and pods of a Cluster, and asks its primary which replicas stream.
-func (p *pass) observeInstances(ctx context.Context, c connection.Connection, d *datastore) (instanceState, error) {
+func (p replicaChecker) observeInstances(ctx context.Context, c connection.Connection, d *datastore) (instanceState, error) {
 	state := instanceState{primary: d.stringField("status.currentPrimary"), volumes: map[string]string{}}
 	pvcs, err := p.ListVolumes(ctx, postgresVolumes(d.Name))
 	if err != nil {
@@ -162,7 +167,7 @@ func isRunning(pod *corev1.Pod) bool {
 
 // streamingReplicas returns the replicas that the primary lists. It asks twice about a new one, because a stale replica
 // is listed briefly at each of its attempts, and the application's role cannot see a connection's state.
-func (p *pass) streamingReplicas(ctx context.Context, c connection.Connection, replicas []string) ([]string, error) {
+func (p replicaChecker) streamingReplicas(ctx context.Context, c connection.Connection, replicas []string) ([]string, error) {
 	query := func(candidates []string) ([]string, error) {
 		ctx, cancel := context.WithTimeout(ctx, replicaQueryTimeout)
 		defer cancel()

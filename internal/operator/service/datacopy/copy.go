@@ -27,6 +27,22 @@ const (
 	switchTimeout = 3 * time.Minute
 )
 
+// Finish advances a copy after an attempt to publish the new connection. result is the error of that attempt, and is
+// returned unless advancing the copy fails.
+func (p Copier) Finish(ctx context.Context, result error) error {
+	if pending.IsStale(result) || p.Service.Status.Copy == nil || p.Service.Status.Copy.Phase != servicesv1.CopySwitching {
+		return result
+	}
+	var progress Progress
+	if result != nil && pending.Classify(result).Cause == nil { // after a failed request, the Secret may have been written
+		progress.Held = result
+	}
+	if err := p.Advance(ctx, progress); err != nil {
+		return err
+	}
+	return result
+}
+
 // check tests the copy while the addons keep running.
 func (p Copier) check(ctx context.Context, target connection.Connection) error {
 	environment, err := copyEnvironment("TARGET", target)
