@@ -9,16 +9,21 @@ import (
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/addon/kept"
+	"zaentrum.io/zae/internal/operator/service/scope"
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
-// retainRecords keeps the records of the addons that used the service for as long as a datastore exists, because
-// another service can adopt it with their data.
-func (p *pass) retainRecords(ctx context.Context, primary servicesv1.ObjectReference) error {
+// addonRecords manages the records of the removed addons that have left data in the service's datastore.
+type addonRecords struct{ *scope.Scope }
+
+func (p *pass) addonRecords() addonRecords { return addonRecords{p.Scope} }
+
+// retain keeps the records for as long as a datastore exists, because another service can adopt it with the addons' data.
+func (p addonRecords) retain(ctx context.Context, primary servicesv1.ObjectReference) error {
 	if !p.Service.Kind.IsDatastore() {
 		return nil
 	}
-	objects, err := p.dataObjects(ctx, primary)
+	objects, err := dataObjects(ctx, p.Scope, primary)
 	if err != nil {
 		return err
 	}
@@ -33,18 +38,18 @@ func (p *pass) retainRecords(ctx context.Context, primary servicesv1.ObjectRefer
 	return nil
 }
 
-// retainRecordsOfTarget calls retainRecords for the datastore whose connection is published, if there is one.
-func (p *pass) retainRecordsOfTarget(ctx context.Context) error {
+// retainForTarget calls retain for the datastore whose connection is published, if there is one.
+func (p addonRecords) retainForTarget(ctx context.Context) error {
 	kind, name, published := strings.Cut(serviceplan.Applied(p.Service).Ref, "/")
 	if !published {
 		return nil
 	}
-	return p.retainRecords(ctx, servicesv1.ObjectReference{Kind: kind, Name: name})
+	return p.retain(ctx, servicesv1.ObjectReference{Kind: kind, Name: name})
 }
 
 // dataObjects returns the objects that represent a datastore: its custom resource, the PVCs of its release, or the
 // user's Secret if it is external.
-func (p *pass) dataObjects(ctx context.Context, primary servicesv1.ObjectReference) ([]client.Object, error) {
+func dataObjects(ctx context.Context, p *scope.Scope, primary servicesv1.ObjectReference) ([]client.Object, error) {
 	if primary.Kind != serviceplan.KindRelease {
 		live, err := p.GetObject(ctx, primary)
 		if err != nil {
@@ -55,7 +60,7 @@ func (p *pass) dataObjects(ctx context.Context, primary servicesv1.ObjectReferen
 		}
 		return []client.Object{live}, nil
 	}
-	pvcs, err := releaseVolumes(ctx, p.Scope, primary)
+	pvcs, err := releaseVolumes(ctx, p, primary)
 	if err != nil {
 		return nil, err
 	}

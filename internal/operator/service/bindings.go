@@ -73,8 +73,8 @@ func (p *pass) syncBinding(ctx context.Context, a *v1alpha1.ZaentrumAddon) error
 }
 
 // pruneBindings deletes the binding Secrets of addons that are no longer consumers.
-func (p *pass) pruneBindings(ctx context.Context, current []string) error {
-	for _, consumer := range p.Service.Status.UsedBy {
+func (p *pass) pruneBindings(ctx context.Context, previous, current []string) error {
+	for _, consumer := range previous {
 		if name, ok := strings.CutPrefix(consumer, addonPrefix); ok && !slices.Contains(current, consumer) {
 			if err := p.remove(ctx, scope.SecretRef(p.Service.Ref().BindingSecretName(name))); err != nil {
 				return err

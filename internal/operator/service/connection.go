@@ -40,7 +40,7 @@ func (p *pass) connect(ctx context.Context) error {
 		return err
 	}
 
-	if err := p.dropTakenRecord(ctx); err != nil {
+	if err := p.prunedRecords().dropTakenRecord(ctx); err != nil {
 		return err
 	}
 

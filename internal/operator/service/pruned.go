@@ -20,12 +20,18 @@ import (
 	"zaentrum.io/zae/internal/service/serviceplan"
 )
 
-// A pruned service leaves its datastore running with zae's marks, and stores its status in a record. A new service of the
-// same name starts from that status, so every check of a migration or a loss applies as if there had been no prune.
+// prunedRecords writes and reads the records of pruned services.
+//
+// A pruned service leaves its datastore running with zae's labels and annotations, and stores its status in a record. A new
+// service of the same name starts from that status, so every check of a migration or a loss applies as if there had been
+// no prune.
+type prunedRecords struct{ *scope.Scope }
 
-// leavesRecord reports whether a later service needs to know about this one. It runs once the orphans that are not kept
-// are gone.
-func (p *pass) leavesRecord() bool {
+func (p *pass) prunedRecords() prunedRecords { return prunedRecords{p.Scope} }
+
+// leavesRecord reports whether a later service needs to know about this one. Call it only after the orphans that
+// are not kept have been deleted.
+func (p prunedRecords) leavesRecord() bool {
 	s := p.Service
 	if !serviceplan.KeepsData(s) {
 		return false
@@ -35,7 +41,7 @@ func (p *pass) leavesRecord() bool {
 }
 
 // keep leaves the remaining objects and the connection Secret in place, and writes the record.
-func (p *pass) keep(ctx context.Context) error {
+func (p prunedRecords) keep(ctx context.Context) error {
 	record, err := p.newRecord(ctx)
 	if err != nil {
 		return err
@@ -49,7 +55,7 @@ func (p *pass) keep(ctx context.Context) error {
 		if err := p.keepRunning(ctx, o); err != nil {
 			return err
 		}
-		objects, err := p.dataObjects(ctx, o)
+		objects, err := dataObjects(ctx, p.Scope, o)
 		if err != nil {
 			return err
 		}
@@ -74,7 +80,7 @@ func (p *pass) keep(ctx context.Context) error {
 	return nil
 }
 
-func (p *pass) newRecord(ctx context.Context) (pruned.Record, error) {
+func (p prunedRecords) newRecord(ctx context.Context) (pruned.Record, error) {
 	status := p.Service.Status.DeepCopy()
 	record := pruned.Record{
 		Service: p.Service.Ref().String(),
@@ -105,7 +111,7 @@ func (p *pass) newRecord(ctx context.Context) (pruned.Record, error) {
 }
 
 // findRecord returns the record of the service's name, or nil.
-func (p *pass) findRecord(ctx context.Context) (*pruned.Record, error) {
+func (p prunedRecords) findRecord(ctx context.Context) (*pruned.Record, error) {
 	records, err := pruned.List(ctx, p.Live, p.Service.Namespace)
 	if err != nil {
 		return nil, err
@@ -114,8 +120,9 @@ func (p *pass) findRecord(ctx context.Context) (*pruned.Record, error) {
 }
 
 // keepRunning keeps the records of a datastore's addons, and restarts it if it was shut down for a deletion.
-func (p *pass) keepRunning(ctx context.Context, primary servicesv1.ObjectReference) error {
-	if err := p.retainRecords(ctx, primary); err != nil {
+func (p prunedRecords) keepRunning(ctx context.Context, primary servicesv1.ObjectReference) error {
+	addons := addonRecords{p.Scope}
+	if err := addons.retain(ctx, primary); err != nil {
 		return err
 	}
 	if primary.Kind != serviceplan.KindCluster {
@@ -131,14 +138,15 @@ func (p *pass) keepRunning(ctx context.Context, primary servicesv1.ObjectReferen
 	return p.UpdateObject(ctx, live)
 }
 
-// writeRecord makes the record last as long as one of its owners or, without any, as the Secrets that remain.
-func (p *pass) writeRecord(ctx context.Context, record pruned.Record, owners []client.Object) (err error) {
+// writeRecord stores the record with owner references, so that Kubernetes deletes it with the last of its owners. If there
+// are no owners, it uses the remaining Secrets of the service. If there are none of those either, it stores nothing.
+func (p prunedRecords) writeRecord(ctx context.Context, record pruned.Record, owners []client.Object) (err error) {
 	if len(owners) == 0 {
 		if owners, err = p.remainingSecrets(ctx); err != nil {
 			return err
 		}
 	}
-	if err := p.deleteRecord(ctx); err != nil { // of an earlier attempt
+	if err := p.deleteRecord(ctx); err != nil { // an earlier attempt may have written one
 		return err
 	}
 	if len(owners) == 0 {
@@ -157,7 +165,7 @@ func (p *pass) writeRecord(ctx context.Context, record pruned.Record, owners []c
 	return p.Live.Create(ctx, object)
 }
 
-func (p *pass) remainingSecrets(ctx context.Context) (secrets []client.Object, _ error) {
+func (p prunedRecords) remainingSecrets(ctx context.Context) (secrets []client.Object, _ error) {
 	for _, o := range append(serviceplan.Owned(p.Service), scope.SecretRef(p.Service.Ref().ConnectionSecretName())) {
 		if o.Kind != serviceplan.KindSecret {
 			continue
@@ -173,63 +181,48 @@ func (p *pass) remainingSecrets(ctx context.Context) (secrets []client.Object, _
 	return secrets, nil
 }
 
-func (p *pass) deleteRecord(ctx context.Context) error {
+func (p prunedRecords) deleteRecord(ctx context.Context) error {
 	object := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: p.Service.Namespace, Name: pruned.Name(p.Service.Ref())}}
 	return client.IgnoreNotFound(p.Live.Delete(ctx, object))
 }
 
-// takeBack starts the status of a new service from the record of its name, if there is one.
-func (p *pass) takeBack(ctx context.Context) error {
-	record, err := p.findRecord(ctx)
-	if apierrors.IsForbidden(err) { // the namespace may have no RoleBinding at all, so report the other permissions first
-		if denied := p.checkAccess(ctx); denied != nil {
-			return denied
-		}
-	}
-	if err != nil {
-		return err
-	}
-	if record == nil {
-		return nil
-	}
+// restoresOtherArchive reports whether the service requests a restore that the pruned service did not have.
+func (p prunedRecords) restoresOtherArchive(record *pruned.Record) bool {
+	return p.Service.Spec.Restore != nil && !equality.Semantic.DeepEqual(p.Service.Spec.Restore, record.Spec.Restore)
+}
 
-	sameRestore := equality.Semantic.DeepEqual(p.Service.Spec.Restore, record.Spec.Restore)
-	restores := p.Service.Spec.Restore != nil && !sameRestore
-	if restores && record.HasDatastore() { // the kept data would pass for the archive's
+// checkRestore refuses to restore an archive while a kept datastore exists, whose data would be mistaken for the archive's.
+func (p prunedRecords) checkRestore(record *pruned.Record) error {
+	if p.restoresOtherArchive(record) && record.HasDatastore() {
 		p.RequeueWithin(scope.RolloutPoll) // records are not watched
 		return pending.Blocked(servicesv1.ReasonNameConflict,
 			"%s was kept from an earlier %s, with its data; to use it, recreate the service without restore; to restore, use another name",
 			strings.Join(record.Datastores(), ", "), record.Service)
 	}
+	return nil
+}
 
+// resume starts the status of a new service from the record of the pruned one.
+func (p prunedRecords) resume(record *pruned.Record) {
 	status := &p.Service.Status
-	current := status.UsedBy
-	status.UsedBy = record.Status.UsedBy
-	err = p.pruneBindings(ctx, current)
-	status.UsedBy = current
-	if err != nil {
-		return err
-	}
-
 	status.TakenBack = true
 	status.TakeBackPending = record.HasDatastore()
-	if !restores {
+	if !p.restoresOtherArchive(record) {
 		status.Applied = record.Status.Applied
 		status.Datastore = record.Status.Datastore
 		status.Restore = record.Status.Restore
 	}
 	p.Event(corev1.EventTypeNormal, "TakenBack", "", "Continuing from the pruned "+record.Service)
-	return nil
 }
 
 // takingBack reports whether the service has started from a record, and has yet to publish a connection itself.
-func (p *pass) takingBack() bool {
+func (p prunedRecords) takingBack() bool {
 	return p.Service.Status.TakenBack && p.Service.Status.Binding == nil
 }
 
-// dropTakenRecord deletes the record that the service has started from. Until the service publishes a connection, a deletion
-// needs the settings in it.
-func (p *pass) dropTakenRecord(ctx context.Context) error {
+// dropTakenRecord deletes the record that the service has started from. The record must stay until the service publishes
+// a connection, because a deletion before then needs the settings in it.
+func (p prunedRecords) dropTakenRecord(ctx context.Context) error {
 	if !p.takingBack() {
 		return nil
 	}
@@ -237,7 +230,7 @@ func (p *pass) dropTakenRecord(ctx context.Context) error {
 }
 
 // prunedConsumers returns the consumers that pruned services have left connected to a datastore.
-func (p *pass) prunedConsumers(ctx context.Context, datastore servicesv1.ObjectReference) (consumers []string, _ error) {
+func (p prunedRecords) prunedConsumers(ctx context.Context, datastore servicesv1.ObjectReference) (consumers []string, _ error) {
 	records, err := pruned.List(ctx, p.Live, p.Service.Namespace)
 	if err != nil {
 		return nil, err
