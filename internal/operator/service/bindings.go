@@ -52,7 +52,7 @@ func (p *pass) syncBinding(ctx context.Context, a *v1alpha1.ZaentrumAddon) error
 				return err
 			}
 			checksums := rollout.Deployments
-			if len(checksums) == 0 { // it only has Jobs
+			if len(checksums) == 0 { // the addon has only Jobs
 				checksums = rollout.Pods
 			}
 			if len(checksums) > 0 && !slices.Contains(checksums, s.Annotations[annotationPreviousChecksum]) {

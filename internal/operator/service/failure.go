@@ -30,7 +30,7 @@ func podServes(pod corev1.Pod) bool {
 }
 
 // survivors returns the ready PostgreSQL instances, if another one is on a lost node. An admin needs them to decide
-// whether that one's volume may be deleted.
+// whether the lost instance's volume may be deleted.
 func survivors(pods []corev1.Pod) (instances []string) {
 	if !slices.ContainsFunc(pods, func(pod corev1.Pod) bool { return lostnode.Has(&pod) }) {
 		return nil

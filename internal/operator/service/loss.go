@@ -74,7 +74,7 @@ func (p *pass) reportLoss(what, id string) error {
 		return err
 	}
 	status.Datastore.Database = nil
-	if status.Restore != nil { // it stays completed, but no longer describes the data
+	if status.Restore != nil { // the restore stays completed, but no longer describes the data
 		status.Restore = &servicesv1.RestoreStatus{CompletedAt: status.Restore.CompletedAt, Storage: status.Restore.Storage}
 	}
 	return nil

@@ -90,8 +90,8 @@ func (p *pass) podsOf(ctx context.Context, o servicesv1.ObjectReference) ([]core
 	return p.ListPods(ctx, selector(o.Name))
 }
 
-// awaitOperator is ensureCapability, but also examines the pods of a published datastore while its operator is down. One
-// lost node can take both, and the datastore's own status is then outdated.
+// awaitOperator calls ensureCapability, and also examines the pods of a published datastore while its operator is down.
+// The loss of one node can stop both the operator and the datastore, whose own status is then outdated.
 func (p *pass) awaitOperator(ctx context.Context) error {
 	err := p.ensureCapability(ctx)
 	published := serviceplan.Applied(p.Service).Target == serviceplan.Target(p.Service)
