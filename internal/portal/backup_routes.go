@@ -13,7 +13,7 @@ func (s *Server) backupRoutes() []route {
 	h := &backups.Handlers{Cluster: s.cluster}
 	refused := []fault.Code{fault.Conflict, fault.Refused, fault.Invalid}
 	return []route{
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "POST",
 			path:    base + "/backup",
 			id:      "backUpAddon",
@@ -23,7 +23,7 @@ func (s *Server) backupRoutes() []route {
 			detail:  "The result is the task's status.backup.",
 			codes:   refused,
 		}, h.BackUp),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "POST",
 			path:    base + "/skip",
 			id:      "skipAddonBackup",
@@ -32,7 +32,7 @@ func (s *Server) backupRoutes() []route {
 			summary: "Let a change of chart version that is waiting for a backup proceed without one.",
 			codes:   refused,
 		}, h.Skip),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:   "POST",
 			path:     base + "/list",
 			id:       "listAddonBackups",
@@ -43,7 +43,7 @@ func (s *Server) backupRoutes() []route {
 			detail:   "The result is the task's status.backups.",
 			codes:    refused,
 		}, h.List),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "POST",
 			path:    base + "/check",
 			id:      "checkBackupRepository",
@@ -52,7 +52,7 @@ func (s *Server) backupRoutes() []route {
 			summary: "Start checking the repository for damage.",
 			codes:   refused,
 		}, h.Check),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "POST",
 			path:    base + "/verify",
 			id:      "verifyAddonBackup",
@@ -61,7 +61,7 @@ func (s *Server) backupRoutes() []route {
 			summary: "Start a trial restore, which does not affect the addon.",
 			codes:   refused,
 		}, h.Verify),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "POST",
 			path:    base + "/delete",
 			id:      "deleteAddonBackup",
@@ -70,7 +70,7 @@ func (s *Server) backupRoutes() []route {
 			summary: "Start deleting a backup, or a database that a restore has retained.",
 			codes:   refused,
 		}, h.DeleteBackup),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:   "POST",
 			path:     base + "/restore",
 			id:       "planAddonRestore",
@@ -81,7 +81,7 @@ func (s *Server) backupRoutes() []route {
 			codes:    refused,
 			detail:   "The task stops in the phase Planned with status.plan, and changes nothing until it is confirmed.",
 		}, h.PlanRestore),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    task,
 			id:      "getBackupTask",
@@ -90,7 +90,7 @@ func (s *Server) backupRoutes() []route {
 			summary: "Get a backup task's progress and result.",
 			detail:  "Poll it until status.phase is Succeeded or Failed. Blocked and Unhealthy wait for an admin.",
 		}, h.Get),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "POST",
 			path:    task + "/confirm",
 			id:      "restoreAddon",
@@ -99,7 +99,7 @@ func (s *Server) backupRoutes() []route {
 			summary: "Confirm a planned restore, which replaces the addon's data.",
 			codes:   []fault.Code{fault.Conflict, fault.Refused, fault.Deleting, fault.NoPlan, fault.NotJSON, fault.TooLarge},
 		}, h.Confirm),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "POST",
 			path:    task + "/cancel",
 			id:      "cancelBackupTask",
@@ -109,7 +109,7 @@ func (s *Server) backupRoutes() []route {
 			codes:   append(refused, fault.NotJSON, fault.TooLarge),
 			detail:  "The operator undoes a restore that has begun, starts the addon again and then deletes the task.",
 		}, h.Cancel),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "POST",
 			path:    task + "/give-up",
 			id:      "giveUpRestore",
@@ -118,7 +118,7 @@ func (s *Server) backupRoutes() []route {
 			summary: "End a blocked restore, and start the addon on its data as it is.",
 			codes:   append(refused, fault.NotJSON, fault.TooLarge),
 		}, h.GiveUp),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "POST",
 			path:    task + "/accept",
 			id:      "acceptRestore",
@@ -127,7 +127,7 @@ func (s *Server) backupRoutes() []route {
 			summary: "Finish a restore whose addon is not healthy, and delete the previous data.",
 			codes:   append(refused, fault.NotJSON, fault.TooLarge),
 		}, h.Accept),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:   "DELETE",
 			path:     task,
 			id:       "deleteBackupTask",

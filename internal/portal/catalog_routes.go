@@ -13,7 +13,7 @@ func (s *Server) catalogRoutes() []route {
 	const archive = apitype.PathAddonCharts + "/{name}/archive"
 	refused := []fault.Code{fault.Conflict, fault.Deleting, fault.Refused, fault.Invalid}
 	return []route{
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    apitype.PathCatalog,
 			id:      "searchCatalog",
@@ -28,7 +28,7 @@ func (s *Server) catalogRoutes() []route {
 			},
 			codes: []fault.Code{fault.Malformed},
 		}, s.catalog.Search),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    apitype.PathCatalogChart,
 			id:      "getCatalogChart",
@@ -41,7 +41,7 @@ func (s *Server) catalogRoutes() []route {
 			},
 			codes: []fault.Code{fault.Malformed, fault.Invalid, fault.NotFound, fault.Registry, fault.ChartMissing, fault.Chart, fault.Digest},
 		}, s.catalog.Chart),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "PUT",
 			path:    archive,
 			id:      "uploadChart",
@@ -52,7 +52,7 @@ func (s *Server) catalogRoutes() []route {
 				"request within ten minutes. The chart is kept for as long as a revision uses it.",
 			codes: []fault.Code{fault.Invalid, fault.Chart, fault.Refused},
 		}, s.addons.UploadArchive),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    archive,
 			id:      "getStoredChart",
@@ -60,7 +60,7 @@ func (s *Server) catalogRoutes() []route {
 			status:  http.StatusOK,
 			summary: "Get the archive of an addon whose chart is stored in the cluster.",
 		}, s.addons.Archive),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    apitype.PathUpdates,
 			id:      "listUpdates",
@@ -71,7 +71,7 @@ func (s *Server) catalogRoutes() []route {
 			query:   []parameter{{"images", "If true, also list newer tags for the addons whose charts have the input image.tag."}},
 			codes:   []fault.Code{fault.Malformed},
 		}, s.addons.Updates),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "PUT",
 			path:    autoUpdate,
 			id:      "setAutoUpdate",
@@ -82,7 +82,7 @@ func (s *Server) catalogRoutes() []route {
 			detail: "The server installs the newest version in the range if its plan deletes no data, needs no input, adds no warning and " +
 				"satisfies the trust policy, and rolls back if it fails. This request also has a held version planned again.",
 		}, s.addons.SetAutoUpdate),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "DELETE",
 			path:    autoUpdate,
 			id:      "disableAutoUpdate",

@@ -40,22 +40,22 @@ func (s *Server) platformRoutes() []route {
 		}
 		switch id {
 		case "getAddonChart":
-			routes[i] = endpoint(s, r, h.GetChart)
+			routes[i] = s.endpoint(r, h.GetChart)
 		case "listAddons":
-			routes[i] = endpoint(s, r, h.List)
+			routes[i] = s.endpoint(r, h.List)
 		case "addAddon":
-			routes[i] = endpoint(s, r, h.AddAddress)
+			routes[i] = s.endpoint(r, h.AddAddress)
 		case "removeAddon":
-			routes[i] = endpoint(s, r, h.RemoveAddress)
+			routes[i] = s.endpoint(r, h.RemoveAddress)
 		}
 	}
 	get := func(path string, who access) route {
 		return route{method: http.MethodGet, path: path, access: who, status: http.StatusOK}
 	}
 	return append(routes,
-		endpoint(s, get(apitype.PathAddons+"/{name}", admin), h.Get),
-		endpoint(s, get("/api/portal/spaces", signedIn), h.Spaces),
-		endpoint(s, get("/api/portal/launchpad", signedIn), h.Launchpad),
-		endpoint(s, get(apitype.PathSlots+"/{slot}", signedIn), h.Slot),
+		s.endpoint(get(apitype.PathAddons+"/{name}", admin), h.Get),
+		s.endpoint(get("/api/portal/spaces", signedIn), h.Spaces),
+		s.endpoint(get("/api/portal/launchpad", signedIn), h.Launchpad),
+		s.endpoint(get(apitype.PathSlots+"/{slot}", signedIn), h.Slot),
 	)
 }

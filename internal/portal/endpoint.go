@@ -35,10 +35,10 @@ const (
 type handlerFunc[In, Out any] func(*httpx.Call, In) (Out, error)
 
 // endpoint returns r with a handler that decodes a JSON request, calls do and encodes the response.
-func endpoint[In, Out any](s *Server, r route, do handlerFunc[In, Out]) route {
+func (s *Server) endpoint[In, Out any](r route, do handlerFunc[In, Out]) route {
 	r.in, r.out = bodyType[In](), bodyType[Out]()
 	r.handler = func(w http.ResponseWriter, req *http.Request) {
-		out, status, err := invoke(s, r, w, req, do)
+		out, status, err := s.invoke(r, w, req, do)
 		if err != nil {
 			httpx.Reject(s.log, w, req, err)
 			return
@@ -49,7 +49,7 @@ func endpoint[In, Out any](s *Server, r route, do handlerFunc[In, Out]) route {
 }
 
 // streamEndpoint returns r with a handler for server-sent events. The request timeout covers only subscribing.
-func streamEndpoint(s *Server, r route, subscribe func(context.Context, *http.Request, auth.Caller) (*sse.Subscriber, error)) route {
+func (s *Server) streamEndpoint(r route, subscribe func(context.Context, *http.Request, auth.Caller) (*sse.Subscriber, error)) route {
 	r = r.asStream()
 	r.handler = func(w http.ResponseWriter, req *http.Request) {
 		ctx, cancel := context.WithTimeout(req.Context(), s.o.RequestTimeout)
@@ -72,11 +72,11 @@ func streamEndpoint(s *Server, r route, subscribe func(context.Context, *http.Re
 
 // feedEndpoint is like streamEndpoint, for a stream that is not shared. Opening it is authorized and audited like a JSON
 // request.
-func feedEndpoint(s *Server, r route, open handlerFunc[httpx.Empty, sse.Feed]) route {
+func (s *Server) feedEndpoint(r route, open handlerFunc[httpx.Empty, sse.Feed]) route {
 	r = r.asStream()
 	r.handler = func(w http.ResponseWriter, req *http.Request) {
 		var from auth.Caller
-		feed, _, err := invoke(s, r, w, req, func(c *httpx.Call, in httpx.Empty) (_ sse.Feed, err error) {
+		feed, _, err := s.invoke(r, w, req, func(c *httpx.Call, in httpx.Empty) (_ sse.Feed, err error) {
 			if from, err = s.auth.Authenticate(c.Ctx, req); err != nil { // for the token's expiry, which ends the stream
 				return nil, err
 			}
@@ -101,7 +101,7 @@ func (rt route) asStream() route {
 }
 
 // invoke authorizes and handles a request. Every JSON endpoint goes through it, so every write is audited.
-func invoke[In, Out any](s *Server, rt route, w http.ResponseWriter, r *http.Request, do handlerFunc[In, Out]) (out Out, status int, err error) {
+func (s *Server) invoke[In, Out any](rt route, w http.ResponseWriter, r *http.Request, do handlerFunc[In, Out]) (out Out, status int, err error) {
 	ctx, cancel := context.WithTimeout(r.Context(), s.o.RequestTimeout)
 	defer cancel()
 	writeCtx, cancelWrite := context.WithTimeout(context.WithoutCancel(r.Context()), s.o.RequestTimeout)
@@ -123,7 +123,7 @@ func invoke[In, Out any](s *Server, rt route, w http.ResponseWriter, r *http.Req
 		err = fault.New(fault.Internal, "panic") // overwritten unless the handler panics
 		defer func() { s.audit.End(r, entry, rt.status, w.Header().Get(apitype.HeaderReplayed) != "", err) }()
 	}
-	out, err = decodeAndHandle(s, rt, from, c, w, do)
+	out, err = s.decodeAndHandle(rt, from, c, w, do)
 	if from.Viewer && err == nil {
 		out = viewer.Redact(out).(Out)
 	}
@@ -133,7 +133,7 @@ func invoke[In, Out any](s *Server, rt route, w http.ResponseWriter, r *http.Req
 	return out, c.Status, err
 }
 
-func decodeAndHandle[In, Out any](s *Server, rt route, from auth.Caller, c *httpx.Call, w http.ResponseWriter, do handlerFunc[In, Out]) (out Out, _ error) {
+func (s *Server) decodeAndHandle[In, Out any](rt route, from auth.Caller, c *httpx.Call, w http.ResponseWriter, do handlerFunc[In, Out]) (out Out, _ error) {
 	if err := rt.rejectUnsupported(c.Request); err != nil {
 		return out, err
 	}
@@ -216,7 +216,7 @@ func (s *Server) authorize(ctx context.Context, rt route, r *http.Request) (from
 }
 
 // cacheableEndpoint is an endpoint that sets an ETag and honors If-None-Match (RFC 9110, §13.1.2).
-func cacheableEndpoint[In, Out any](s *Server, r route, do handlerFunc[In, Out]) route {
+func (s *Server) cacheableEndpoint[In, Out any](r route, do handlerFunc[In, Out]) route {
 	r.in, r.out = bodyType[In](), bodyType[Out]()
 	r.header = []parameter{{"If-None-Match", "ETags of responses the client has cached."}}
 	r.responseHeaders = []parameter{{"ETag", "Identifies the response body."}}
@@ -224,7 +224,7 @@ func cacheableEndpoint[In, Out any](s *Server, r route, do handlerFunc[In, Out])
 	r.codes = append(r.codes, fault.Malformed)
 
 	r.handler = func(w http.ResponseWriter, req *http.Request) {
-		out, _, err := invoke(s, r, w, req, do)
+		out, _, err := s.invoke(r, w, req, do)
 		if err != nil {
 			httpx.Reject(s.log, w, req, err)
 			return

@@ -12,7 +12,7 @@ func (s *Server) revisionRoutes() []route {
 	const chart = apitype.PathAddonCharts + "/{name}"
 	refused := []fault.Code{fault.Conflict, fault.Deleting, fault.Refused}
 	return []route{
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "POST",
 			path:    chart + "/discard",
 			id:      "discardAddonChange",
@@ -22,7 +22,7 @@ func (s *Server) revisionRoutes() []route {
 			codes:   refused,
 			detail:  "The addon is resumed, unless it was suspended with suspendAddon. Without a pending change, nothing is written.",
 		}, s.addons.Discard),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "POST",
 			path:    chart + "/suspend",
 			id:      "suspendAddon",
@@ -31,7 +31,7 @@ func (s *Server) revisionRoutes() []route {
 			summary: "Stop applying changes and correcting drift, leaving the workloads running.",
 			codes:   refused,
 		}, s.addons.Suspend),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "POST",
 			path:    chart + "/resume",
 			id:      "resumeAddon",
@@ -40,7 +40,7 @@ func (s *Server) revisionRoutes() []route {
 			summary: "Resume an installed addon that has no pending change.",
 			codes:   refused,
 		}, s.addons.Resume),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    chart + "/rollback",
 			id:      "getRollback",

@@ -11,7 +11,7 @@ import (
 func (s *Server) passwordRoutes() []route {
 	one := []parameter{{"id", "Only revoke the password with this id."}}
 	return []route{
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    apitype.PathPasswords,
 			id:      "listPasswords",
@@ -20,7 +20,7 @@ func (s *Server) passwordRoutes() []route {
 			summary: "List the caller's passwords, and the addons for which they can create one.",
 			codes:   []fault.Code{fault.Forbidden},
 		}, s.passwords.List),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:   "POST",
 			path:     apitype.PathPasswords,
 			id:       "createPassword",
@@ -30,7 +30,7 @@ func (s *Server) passwordRoutes() []route {
 			summary:  "Create a password with which a client uses one isolated addon as the caller.",
 			codes:    []fault.Code{fault.Forbidden, fault.NotFound, fault.AddonDown},
 		}, s.passwords.Create),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:   "DELETE",
 			path:     apitype.PathPasswords,
 			id:       "revokePasswords",
@@ -41,7 +41,7 @@ func (s *Server) passwordRoutes() []route {
 			query:    one,
 			codes:    []fault.Code{fault.Forbidden, fault.NotFound},
 		}, s.passwords.Revoke),
-		userEndpoint(s, route{
+		s.userEndpoint(route{
 			method:  "DELETE",
 			path:    apitype.PathUsers + "/{user}/passwords",
 			id:      "revokeUserPasswords",

@@ -11,7 +11,7 @@ import (
 func (s *Server) previewRoutes() []route {
 	h := &previews.Handlers{BackupsOff: s.o.Health.BackupsOff, Cluster: s.cluster, Addons: s.addons, AdminRole: s.auth.Config.AdminRole}
 	return []route{
-		endpoint(s, route{
+		s.endpoint(route{
 			method:   "POST",
 			path:     apitype.PathPreviews,
 			id:       "previewAddonChart",

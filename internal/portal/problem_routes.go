@@ -27,7 +27,7 @@ func (s *Server) newMonitor(origin *url.URL) (*health.Monitor, error) {
 func (s *Server) problemRoutes() []route {
 	refused := []fault.Code{fault.Invalid, fault.NotFound, fault.Conflict, fault.Deleting, fault.Refused}
 	return []route{
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    apitype.PathCheck,
 			id:      "getCheck",
@@ -38,7 +38,7 @@ func (s *Server) problemRoutes() []route {
 				"A check that cannot be determined has the state unknown.",
 			codes: []fault.Code{fault.Malformed},
 		}, s.monitor.Check),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    apitype.PathProblems,
 			id:      "listProblems",
@@ -47,7 +47,7 @@ func (s *Server) problemRoutes() []route {
 			summary: "List the problems of addons, backups, services, templates and zae itself.",
 			detail:  "What cannot be examined is a problem with the severity unknown.",
 		}, s.monitor.List),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "POST",
 			path:    apitype.PathSilence,
 			id:      "silenceProblem",
@@ -56,7 +56,7 @@ func (s *Server) problemRoutes() []route {
 			summary: "Silence a problem for a time, or record that an addon needs no backup.",
 			codes:   refused,
 		}, s.monitor.Silence),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "POST",
 			path:    apitype.PathUnsilence,
 			id:      "unsilenceProblem",
@@ -65,7 +65,7 @@ func (s *Server) problemRoutes() []route {
 			summary: "End the silence of a problem.",
 			codes:   refused,
 		}, s.monitor.Unsilence),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "POST",
 			path:    apitype.PathTestNotification,
 			id:      "testNotification",

@@ -12,7 +12,7 @@ func (s *Server) removalRoutes() []route {
 	const chart = apitype.PathAddonCharts + "/{name}"
 	refused := []fault.Code{fault.Conflict, fault.Deleting, fault.Refused, fault.TooLarge, fault.Invalid}
 	return []route{
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "DELETE",
 			path:    chart,
 			id:      "deleteAddonChart",
@@ -28,7 +28,7 @@ func (s *Server) removalRoutes() []route {
 			},
 			codes: refused,
 		}, s.addons.Delete),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    chart + "/removal",
 			id:      "getRemoval",
@@ -36,7 +36,7 @@ func (s *Server) removalRoutes() []route {
 			status:  http.StatusOK,
 			summary: "List what deleting an addon would delete, including its PVCs.",
 		}, s.addons.Removal),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    apitype.PathKept,
 			id:      "listKeptObjects",

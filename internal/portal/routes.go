@@ -19,7 +19,7 @@ func (s *Server) coreRoutes() []route {
 	const charts, chart = apitype.PathAddonCharts, apitype.PathAddonCharts + "/{name}"
 	refused := []fault.Code{fault.Conflict, fault.Deleting, fault.Refused, fault.TooLarge, fault.Invalid}
 	return []route{
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    charts,
 			id:      "getAvailability",
@@ -27,7 +27,7 @@ func (s *Server) coreRoutes() []route {
 			status:  http.StatusOK,
 			summary: "Check whether this server can manage chart addons.",
 		}, s.addons.Availability),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "POST",
 			path:    charts,
 			id:      "createAddonChart",
@@ -38,7 +38,7 @@ func (s *Server) coreRoutes() []route {
 				"this write once observedGeneration reaches the returned generation.",
 			codes: append(refused, fault.NameTaken, fault.Registry, fault.ChartMissing, fault.Chart),
 		}, s.addons.Create),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:          "GET",
 			path:            chart,
 			id:              "getAddonChart",
@@ -48,7 +48,7 @@ func (s *Server) coreRoutes() []route {
 			query:           []parameter{{"usage", "If true, include the use of disk and memory, and the addon's problems."}},
 			responseHeaders: []parameter{{"ETag", "Identifies the plan. Pass it in If-Match when installing."}},
 		}, s.addons.Get),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "PATCH",
 			path:    chart,
 			id:      "patchAddonChart",
@@ -59,7 +59,7 @@ func (s *Server) coreRoutes() []route {
 				"Changing the chart or version clears the digest, unless the body sets one.",
 			codes: append(refused, fault.Registry, fault.ChartMissing, fault.Chart),
 		}, s.addons.Patch),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "POST",
 			path:    chart + "/install",
 			id:      "installAddonChart",
@@ -71,7 +71,7 @@ func (s *Server) coreRoutes() []route {
 			header: []parameter{{"If-Match", "Only install if the plan has one of these ETags. * matches any plan."}},
 			codes:  append(refused, fault.NoPlan, fault.PlanBlocked),
 		}, s.addons.Install),
-		streamEndpoint(s, route{
+		s.streamEndpoint(route{
 			method:  "GET",
 			path:    chart + "/events",
 			id:      "watchAddonChart",
@@ -79,7 +79,7 @@ func (s *Server) coreRoutes() []route {
 			status:  http.StatusOK,
 			summary: "Stream a chart addon's current state and changes as server-sent events.",
 		}, s.events.SubscribeAddon),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    chart + "/values-secrets",
 			id:      "listValuesSecrets",
@@ -89,7 +89,7 @@ func (s *Server) coreRoutes() []route {
 			detail: "Secret data is never returned. The operator records the list when it plans the addon. Secrets kept from a removed addon " +
 				"appear once an addon with the same name exists, even a suspended one.",
 		}, s.addons.ValuesSecrets),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    chart + "/resource",
 			id:      "getAddonResource",
@@ -98,7 +98,7 @@ func (s *Server) coreRoutes() []route {
 			summary: "Export an addon's ZaentrumAddon for kubectl apply or a GitOps repository.",
 			detail:  "Secret inputs appear as references, never as values.",
 		}, s.addons.Resource),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    chart + "/history",
 			id:      "getAddonHistory",
@@ -108,7 +108,7 @@ func (s *Server) coreRoutes() []route {
 			detail: "The operator keeps the last 10 revisions, by default, that differ in chart, values or valuesFrom. " +
 				"getRollback returns the patch that restores one.",
 		}, s.addons.History),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    chart + "/versions",
 			id:      "getChartVersions",
@@ -119,7 +119,7 @@ func (s *Server) coreRoutes() []route {
 				"A chart referenced by archive URL has no versions; the response has a note instead.",
 			codes: []fault.Code{fault.Registry, fault.ChartMissing, fault.Chart},
 		}, s.addons.Versions),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    chart + "/event-log",
 			id:      "getAddonEventLog",
@@ -128,7 +128,7 @@ func (s *Server) coreRoutes() []route {
 			summary: "List the Kubernetes events that zae recorded for an addon, oldest first.",
 			detail:  "By default, a cluster keeps events for one hour.",
 		}, s.addons.EventLog),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    apitype.PathAddons,
 			id:      "listAddons",
@@ -137,7 +137,7 @@ func (s *Server) coreRoutes() []route {
 			summary: "List all addons, whether installed from a chart or registered by address.",
 			query:   []parameter{{"partial", "If true, list the chart addons with a warning while the database is down."}},
 		}, s.addons.List),
-		streamEndpoint(s, route{
+		s.streamEndpoint(route{
 			method:  "GET",
 			path:    apitype.PathAddons + "/events",
 			id:      "watchAddons",
@@ -145,7 +145,7 @@ func (s *Server) coreRoutes() []route {
 			status:  http.StatusOK,
 			summary: "Stream the addon list as server-sent events, at most once per second.",
 		}, s.events.SubscribeList),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:        "POST",
 			path:          apitype.PathAddons,
 			id:            "addAddon",
@@ -155,7 +155,7 @@ func (s *Server) coreRoutes() []route {
 			otherStatuses: map[int]string{http.StatusOK: "Dry run: shows what would be registered."},
 			codes:         []fault.Code{fault.NameTaken, fault.Manifest, fault.AddonDown, fault.AddonFailed, fault.Conflict},
 		}, s.registration.AddAddress),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "DELETE",
 			path:    apitype.PathAddons + "/{name}",
 			id:      "removeAddon",
@@ -164,7 +164,7 @@ func (s *Server) coreRoutes() []route {
 			summary: "Unregister an addon that was added by address, leaving its workloads running.",
 			codes:   []fault.Code{fault.NameTaken},
 		}, s.registration.RemoveAddress),
-		cacheableEndpoint(s, route{
+		s.cacheableEndpoint(route{
 			method:  "GET",
 			path:    apitype.PathApps,
 			id:      "listApps",
@@ -172,7 +172,7 @@ func (s *Server) coreRoutes() []route {
 			status:  http.StatusOK,
 			summary: "List registered apps.",
 		}, s.registration.Apps),
-		cacheableEndpoint(s, route{
+		s.cacheableEndpoint(route{
 			method:  "GET",
 			path:    apitype.PathTiles,
 			id:      "listTiles",
@@ -181,7 +181,7 @@ func (s *Server) coreRoutes() []route {
 			summary: "List the launchpad tiles that the caller may open, in display order.",
 			codes:   []fault.Code{fault.AddonDown},
 		}, s.registration.Tiles),
-		cacheableEndpoint(s, route{
+		s.cacheableEndpoint(route{
 			method:  "GET",
 			path:    apitype.PathSlots,
 			id:      "listSlots",
@@ -190,7 +190,7 @@ func (s *Server) coreRoutes() []route {
 			summary: "List the entries that apps add to slots in other user interfaces.",
 			query:   []parameter{{"slot", "Only list entries for this slot."}},
 		}, s.registration.Slots),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    apitype.PathAudit,
 			id:      "listAudit",
@@ -207,7 +207,7 @@ func (s *Server) coreRoutes() []route {
 			},
 			codes: []fault.Code{fault.Malformed},
 		}, s.audit.List),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    apitype.PathSetup,
 			id:      "getSetup",
@@ -215,7 +215,7 @@ func (s *Server) coreRoutes() []route {
 			status:  http.StatusOK,
 			summary: "Get a registered addon's setup checklist.",
 		}, s.proxy.Setup),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    apitype.PathDiscovery,
 			id:      "discover",
@@ -224,7 +224,7 @@ func (s *Server) coreRoutes() []route {
 			summary: "Get the sign-in settings and the manifests of registered addons.",
 			codes:   []fault.Code{fault.Database},
 		}, s.discovery),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    apitype.PathMe,
 			id:      "getMe",
@@ -278,7 +278,7 @@ func (s *Server) coreRoutes() []route {
 func (s *Server) templateRoutes() []route {
 	h := &templates.Handlers{Cluster: s.cluster}
 	return []route{
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    apitype.PathTemplateInstances,
 			id:      "listTemplateInstances",
@@ -293,7 +293,7 @@ func (s *Server) templateRoutes() []route {
 			},
 			codes: []fault.Code{fault.Malformed},
 		}, h.List),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    apitype.PathTemplateInstances + "/{name}",
 			id:      "getTemplateInstance",

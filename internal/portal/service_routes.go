@@ -16,7 +16,7 @@ func (s *Server) serviceRoutes() []route {
 	planned := map[int]string{http.StatusOK: "Dry run: shows the plan."}
 	refused := []fault.Code{fault.Conflict, fault.Deleting, fault.Refused, fault.Invalid, fault.PlanBlocked}
 	return []route{
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    apitype.PathServices,
 			id:      "listServices",
@@ -24,7 +24,7 @@ func (s *Server) serviceRoutes() []route {
 			status:  http.StatusOK,
 			summary: "List platform services.",
 		}, h.List),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:        "POST",
 			path:          apitype.PathServices,
 			id:            "createService",
@@ -35,7 +35,7 @@ func (s *Server) serviceRoutes() []route {
 			otherStatuses: planned,
 			codes:         append(refused, fault.NameTaken, fault.NotFound),
 		}, h.Create),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    service,
 			id:      "getService",
@@ -44,7 +44,7 @@ func (s *Server) serviceRoutes() []route {
 			summary: "Get a service's spec and status.",
 			codes:   []fault.Code{fault.Invalid},
 		}, h.Get),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:        "PATCH",
 			path:          service,
 			id:            "patchService",
@@ -55,7 +55,7 @@ func (s *Server) serviceRoutes() []route {
 			otherStatuses: planned,
 			codes:         refused,
 		}, h.Patch),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "DELETE",
 			path:    service,
 			id:      "deleteService",
@@ -65,7 +65,7 @@ func (s *Server) serviceRoutes() []route {
 			query:   write,
 			codes:   refused,
 		}, h.Delete),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "POST",
 			path:    service + "/backups",
 			id:      "requestBackup",
@@ -74,7 +74,7 @@ func (s *Server) serviceRoutes() []route {
 			summary: "Start a backup of a PostgreSQL service.",
 			codes:   []fault.Code{fault.Conflict, fault.Deleting, fault.Refused, fault.Invalid, fault.NotJSON, fault.TooLarge},
 		}, h.RequestBackup),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    apitype.PathBackups,
 			id:      "listBackups",
@@ -83,7 +83,7 @@ func (s *Server) serviceRoutes() []route {
 			summary: "List the backups of PostgreSQL services, including deleted ones.",
 			query:   []parameter{{"service", "List only the archives of the service with this name."}},
 		}, h.Backups),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    apitype.PathCapabilities,
 			id:      "listCapabilities",
@@ -91,7 +91,7 @@ func (s *Server) serviceRoutes() []route {
 			status:  http.StatusOK,
 			summary: "List the operators that services can depend on.",
 		}, h.Capabilities),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    capability,
 			id:      "getCapability",
@@ -99,7 +99,7 @@ func (s *Server) serviceRoutes() []route {
 			status:  http.StatusOK,
 			summary: "Get an operator's provenance, versions and consumers.",
 		}, h.Capability),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:        "POST",
 			path:          capability + "/claim",
 			id:            "claimCapability",
@@ -110,7 +110,7 @@ func (s *Server) serviceRoutes() []route {
 			otherStatuses: planned,
 			codes:         []fault.Code{fault.PlanBlocked, fault.Refused, fault.NotJSON, fault.TooLarge},
 		}, h.Claim),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:        "POST",
 			path:          capability + "/hand-over",
 			id:            "handOverCapability",

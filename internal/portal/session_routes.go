@@ -11,7 +11,7 @@ import (
 func (s *Server) sessionRoutes() []route {
 	const issuer = apitype.PathIdentity + "/{name}"
 	return []route{
-		endpoint(s, route{
+		s.endpoint(route{
 			method:   "POST",
 			path:     apitype.PathSessions,
 			id:       "beginSession",
@@ -21,7 +21,7 @@ func (s *Server) sessionRoutes() []route {
 			summary:  "Get the link that signs the caller's browser in to an isolated addon.",
 			codes:    []fault.Code{fault.Forbidden, fault.NotFound, fault.AddonDown},
 		}, s.sessions.Begin),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:   "DELETE",
 			path:     apitype.PathSessions,
 			id:       "endSessions",
@@ -32,7 +32,7 @@ func (s *Server) sessionRoutes() []route {
 			query:    []parameter{{"browser", "Instead, end the caller's sign-in and the sessions of the browser with this ID."}},
 			codes:    []fault.Code{fault.Forbidden, fault.Cluster},
 		}, s.sessions.End),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:   "PUT",
 			path:     apitype.PathSessions + "/browser",
 			id:       "claimBrowser",
@@ -41,7 +41,7 @@ func (s *Server) sessionRoutes() []route {
 			status:   http.StatusOK,
 			summary:  "End the sessions that other users left in the caller's browser.",
 		}, s.sessions.ClaimBrowser),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    issuer + "/.well-known/openid-configuration",
 			id:      "getIssuer",
@@ -49,7 +49,7 @@ func (s *Server) sessionRoutes() []route {
 			status:  http.StatusOK,
 			summary: "Get the OpenID configuration with which an isolated addon verifies its tokens.",
 		}, s.identity.Discovery),
-		endpoint(s, route{
+		s.endpoint(route{
 			method:  "GET",
 			path:    issuer + "/keys",
 			id:      "getIssuerKeys",

@@ -12,7 +12,7 @@ import (
 func (s *Server) userRoutes() []route {
 	const user = apitype.PathUsers + "/{user}"
 	return append(s.credentialRoutes(),
-		userEndpoint(s, route{
+		s.userEndpoint(route{
 			method:  "GET",
 			path:    apitype.PathUsers,
 			id:      "listUsers",
@@ -24,28 +24,28 @@ func (s *Server) userRoutes() []route {
 			},
 			codes: []fault.Code{fault.Malformed},
 		}, s.people.List),
-		userEndpoint(s, route{method: "GET", path: user, id: "getUser", summary: "Get a user and their sessions."}, s.people.Get),
-		userEndpoint(s, route{
+		s.userEndpoint(route{method: "GET", path: user, id: "getUser", summary: "Get a user and their sessions."}, s.people.Get),
+		s.userEndpoint(route{
 			method:  "PATCH",
 			path:    user,
 			id:      "patchUser",
 			summary: "Block or unblock a user, or set the name or address that applications see.",
 			codes:   []fault.Code{fault.NameTaken},
 		}, s.people.Patch),
-		userEndpoint(s, route{
+		s.userEndpoint(route{
 			method:  "DELETE",
 			path:    user + "/sessions",
 			id:      "endUserSessions",
 			summary: "End a user's sign-ins and their sessions on isolated addons.",
 			query:   []parameter{{"session", "Only end the session or sign-in with this id."}},
 		}, s.sessions.EndOfUser),
-		userEndpoint(s, route{
+		s.userEndpoint(route{
 			method:  "POST",
 			path:    apitype.PathUserMigrations,
 			id:      "migrateUsers",
 			summary: "Let the users of the current provider continue the accounts of former providers' users.",
 		}, s.people.Migrate),
-		userEndpoint(s, route{
+		s.userEndpoint(route{
 			method:  "POST",
 			path:    apitype.PathAccountChanges,
 			id:      "changeAccount",
@@ -56,11 +56,11 @@ func (s *Server) userRoutes() []route {
 }
 
 // userEndpoint is an endpoint for admins that needs a domain for applications.
-func userEndpoint[In, Out any](s *Server, r route, do handlerFunc[In, Out]) route {
+func (s *Server) userEndpoint[In, Out any](r route, do handlerFunc[In, Out]) route {
 	r.access, r.status = admin, http.StatusOK
 	r.peopleOnly = r.writes()
 	r.codes = append(r.codes, fault.NotFound, fault.Invalid)
-	return endpoint(s, r, func(c *httpx.Call, in In) (none Out, _ error) {
+	return s.endpoint(r, func(c *httpx.Call, in In) (none Out, _ error) {
 		if !s.o.Apps.Enabled() {
 			return none, httpx.ErrNoAppsDomain
 		}
