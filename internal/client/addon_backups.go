@@ -78,7 +78,7 @@ func (c *Client) DeleteBackupTask(ctx context.Context, name string) (*apitype.Ba
 func backupTaskPath(name string) string { return apitype.PathBackupTasks + "/" + url.PathEscape(name) }
 
 func (c *Client) backupTask(ctx context.Context, method, path string, body any) (*apitype.BackupTask, error) {
-	got, err := call[apitype.BackupTask](ctx, c, request{method: method, path: path, body: body, feature: addonBackupsFeature})
+	got, err := c.call[apitype.BackupTask](ctx, request{method: method, path: path, body: body, feature: addonBackupsFeature})
 	if err != nil {
 		return nil, err
 	}

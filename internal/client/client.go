@@ -175,13 +175,14 @@ func setParameters(all map[string]any) url.Values {
 	return query
 }
 
-func call[T any](ctx context.Context, c *Client, r request) (*Response[T], error) {
-	got, err := exchange[T](ctx, c, r)
+// call is like exchange, but explains the error if the server is too old to have the endpoint.
+func (c *Client) call[T any](ctx context.Context, r request) (*Response[T], error) {
+	got, err := c.exchange[T](ctx, r)
 	return got, c.explainMissingEndpoint(err, r.feature)
 }
 
 // exchange sends a request and decodes its response.
-func exchange[T any](ctx context.Context, c *Client, r request) (*Response[T], error) {
+func (c *Client) exchange[T any](ctx context.Context, r request) (*Response[T], error) {
 	sent, err := c.adapt(ctx, r)
 	if err != nil {
 		return nil, err
@@ -190,7 +191,7 @@ func exchange[T any](ctx context.Context, c *Client, r request) (*Response[T], e
 	if err != nil {
 		return nil, err
 	}
-	got, err := decodeResponse[T](c, r, raw)
+	got, err := c.decodeResponse[T](r, raw)
 	if err != nil {
 		return nil, c.detectUnsupported(ctx, r, header, err)
 	}
@@ -232,7 +233,7 @@ func (c *Client) adapt(ctx context.Context, r request) (request, error) {
 	return r, nil
 }
 
-func decodeResponse[T any](c *Client, r request, raw json.RawMessage) (*Response[T], error) {
+func (c *Client) decodeResponse[T any](r request, raw json.RawMessage) (*Response[T], error) {
 	got := &Response[T]{Original: raw}
 	got.Raw = normalize(&got.Doc, r, raw)
 	if err := decode(got.Raw, &got.Doc); err != nil {

@@ -37,12 +37,12 @@ func (o LogOptions) query() url.Values {
 
 // Pods lists the pods that the addon controls.
 func (c *Client) Pods(ctx context.Context, name string) (*Response[apitype.Pods], error) {
-	return call[apitype.Pods](ctx, c, request{method: http.MethodGet, path: addonPath(name) + "/pods"})
+	return c.call[apitype.Pods](ctx, request{method: http.MethodGet, path: addonPath(name) + "/pods"})
 }
 
 // Logs reads the logs of the addon's containers.
 func (c *Client) Logs(ctx context.Context, name string, o LogOptions) (*Response[apitype.Logs], error) {
-	return call[apitype.Logs](ctx, c, request{
+	return c.call[apitype.Logs](ctx, request{
 		method:  http.MethodGet,
 		path:    addonPath(name) + "/logs",
 		query:   o.query(),
@@ -53,7 +53,7 @@ func (c *Client) Logs(ctx context.Context, name string, o LogOptions) (*Response
 // Restart requests a rollout of one component, or of all if component is empty.
 func (c *Client) Restart(ctx context.Context, name, component string) (*Response[apitype.RestartAnswer], error) {
 	body := apitype.RestartRequest{Component: component}
-	return call[apitype.RestartAnswer](ctx, c, request{
+	return c.call[apitype.RestartAnswer](ctx, request{
 		method:  http.MethodPost,
 		path:    addonPath(name) + "/restart",
 		body:    body,
@@ -64,7 +64,7 @@ func (c *Client) Restart(ctx context.Context, name, component string) (*Response
 // Rerun requests another run of a finished Job.
 func (c *Client) Rerun(ctx context.Context, name, job string) (*Response[apitype.RestartAnswer], error) {
 	body := apitype.RerunRequest{Job: job}
-	return call[apitype.RestartAnswer](ctx, c, request{
+	return c.call[apitype.RestartAnswer](ctx, request{
 		method:  http.MethodPost,
 		path:    addonPath(name) + "/rerun",
 		body:    body,
@@ -157,13 +157,13 @@ const maxLogFailures = 7
 // GetWithUsage is Get for a server with apitype.FeatureUsage.
 func (c *Client) GetWithUsage(ctx context.Context, name string) (*Response[apitype.AddonChart], error) {
 	query := setParameters(map[string]any{"usage": new(true)})
-	return call[apitype.AddonChart](ctx, c, request{method: http.MethodGet, path: addonPath(name), query: query})
+	return c.call[apitype.AddonChart](ctx, request{method: http.MethodGet, path: addonPath(name), query: query})
 }
 
 // Exec records in the audit log that a command is about to run, and returns where to run it.
 func (c *Client) Exec(ctx context.Context, name, component string) (*Response[apitype.ExecTarget], error) {
 	body := apitype.ExecRequest{Component: component}
-	return call[apitype.ExecTarget](ctx, c, request{
+	return c.call[apitype.ExecTarget](ctx, request{
 		method:  http.MethodPost,
 		path:    addonPath(name) + "/exec",
 		body:    body,

@@ -17,32 +17,32 @@ var (
 
 // Availability reports whether the server can manage chart addons.
 func (c *Client) Availability(ctx context.Context) (*Response[apitype.Availability], error) {
-	return call[apitype.Availability](ctx, c, request{method: http.MethodGet, path: apitype.PathAddonCharts})
+	return c.call[apitype.Availability](ctx, request{method: http.MethodGet, path: apitype.PathAddonCharts})
 }
 
 // Create creates or updates a chart addon and suspends it for planning.
 func (c *Client) Create(ctx context.Context, body apitype.CreateRequest) (*Response[apitype.WriteAnswer], error) {
-	return call[apitype.WriteAnswer](ctx, c, request{method: http.MethodPost, path: apitype.PathAddonCharts, body: body})
+	return c.call[apitype.WriteAnswer](ctx, request{method: http.MethodPost, path: apitype.PathAddonCharts, body: body})
 }
 
 // Get reads one chart addon.
 func (c *Client) Get(ctx context.Context, name string) (*Response[apitype.AddonChart], error) {
-	return call[apitype.AddonChart](ctx, c, request{method: http.MethodGet, path: addonPath(name)})
+	return c.call[apitype.AddonChart](ctx, request{method: http.MethodGet, path: addonPath(name)})
 }
 
 // ValuesSecrets lists the addon's values Secrets, without their data.
 func (c *Client) ValuesSecrets(ctx context.Context, name string) (*Response[apitype.ValuesSecrets], error) {
-	return call[apitype.ValuesSecrets](ctx, c, request{method: http.MethodGet, path: addonPath(name) + "/values-secrets"})
+	return c.call[apitype.ValuesSecrets](ctx, request{method: http.MethodGet, path: addonPath(name) + "/values-secrets"})
 }
 
 // Removal returns what deleting the addon would delete.
 func (c *Client) Removal(ctx context.Context, name string) (*Response[apitype.Removal], error) {
-	return call[apitype.Removal](ctx, c, request{method: http.MethodGet, path: addonPath(name) + "/removal"})
+	return c.call[apitype.Removal](ctx, request{method: http.MethodGet, path: addonPath(name) + "/removal"})
 }
 
 // Resource exports the addon's ZaentrumAddon for kubectl apply.
 func (c *Client) Resource(ctx context.Context, name string) (*Response[apitype.Resource], error) {
-	return call[apitype.Resource](ctx, c, request{
+	return c.call[apitype.Resource](ctx, request{
 		method:  http.MethodGet,
 		path:    addonPath(name) + "/resource",
 		feature: exportFeature,
@@ -51,7 +51,7 @@ func (c *Client) Resource(ctx context.Context, name string) (*Response[apitype.R
 
 // History lists the addon's revisions, newest first.
 func (c *Client) History(ctx context.Context, name string) (*Response[apitype.History], error) {
-	return call[apitype.History](ctx, c, request{
+	return c.call[apitype.History](ctx, request{
 		method:  http.MethodGet,
 		path:    addonPath(name) + "/history",
 		feature: historyFeature,
@@ -60,12 +60,12 @@ func (c *Client) History(ctx context.Context, name string) (*Response[apitype.Hi
 
 // Versions asks the server for the available versions of the addon's chart.
 func (c *Client) Versions(ctx context.Context, name string) (*Response[apitype.ChartVersions], error) {
-	return call[apitype.ChartVersions](ctx, c, request{method: http.MethodGet, path: addonPath(name) + "/versions"})
+	return c.call[apitype.ChartVersions](ctx, request{method: http.MethodGet, path: addonPath(name) + "/versions"})
 }
 
 // EventLog lists the operator's Kubernetes events for the addon, oldest first.
 func (c *Client) EventLog(ctx context.Context, name string) (*Response[apitype.EventLog], error) {
-	return call[apitype.EventLog](ctx, c, request{
+	return c.call[apitype.EventLog](ctx, request{
 		method:  http.MethodGet,
 		path:    addonPath(name) + "/event-log",
 		feature: eventsFeature,
@@ -74,13 +74,13 @@ func (c *Client) EventLog(ctx context.Context, name string) (*Response[apitype.E
 
 // Check runs the server's diagnostics.
 func (c *Client) Check(ctx context.Context) (*Response[apitype.Checks], error) {
-	return call[apitype.Checks](ctx, c, request{method: http.MethodGet, path: apitype.PathCheck})
+	return c.call[apitype.Checks](ctx, request{method: http.MethodGet, path: apitype.PathCheck})
 }
 
 // Install unsuspends the addon to apply its plan. If etag is set and the plan has changed, it fails with
 // fault.Conflict.
 func (c *Client) Install(ctx context.Context, name, etag string) (*Response[apitype.WriteAnswer], error) {
-	return call[apitype.WriteAnswer](ctx, c, request{method: http.MethodPost, path: addonPath(name) + "/install", ifMatch: etag})
+	return c.call[apitype.WriteAnswer](ctx, request{method: http.MethodPost, path: addonPath(name) + "/install", ifMatch: etag})
 }
 
 // Discard drops the pending change by restoring the deployed revision.
@@ -101,28 +101,28 @@ func (c *Client) Resume(ctx context.Context, name string, generation int64) (*Re
 // action posts to the addon's endpoint for verb. It fails with fault.Conflict if the addon's generation differs.
 func (c *Client) action(ctx context.Context, name, verb string, generation int64) (*Response[apitype.WriteAnswer], error) {
 	body := apitype.InstallRequest{Generation: &generation}
-	return call[apitype.WriteAnswer](ctx, c, request{method: http.MethodPost, path: addonPath(name) + "/" + verb, body: body})
+	return c.call[apitype.WriteAnswer](ctx, request{method: http.MethodPost, path: addonPath(name) + "/" + verb, body: body})
 }
 
 // Patch updates the fields that are set in body.
 func (c *Client) Patch(ctx context.Context, name string, body apitype.PatchRequest) (*Response[apitype.WriteAnswer], error) {
-	return call[apitype.WriteAnswer](ctx, c, request{method: http.MethodPatch, path: addonPath(name), body: body})
+	return c.call[apitype.WriteAnswer](ctx, request{method: http.MethodPatch, path: addonPath(name), body: body})
 }
 
 // List returns all addons, whether installed from a chart or registered by address.
 func (c *Client) List(ctx context.Context) (*Response[apitype.Addons], error) {
-	return call[apitype.Addons](ctx, c, request{method: http.MethodGet, path: apitype.PathAddons})
+	return c.call[apitype.Addons](ctx, request{method: http.MethodGet, path: apitype.PathAddons})
 }
 
 // ListPartial is like List, but also works while zae's database is down. The result then has a warning.
 func (c *Client) ListPartial(ctx context.Context) (*Response[apitype.Addons], error) {
 	query := setParameters(map[string]any{"partial": new(true)})
-	return call[apitype.Addons](ctx, c, request{method: http.MethodGet, path: apitype.PathAddons, query: query})
+	return c.call[apitype.Addons](ctx, request{method: http.MethodGet, path: apitype.PathAddons, query: query})
 }
 
 // Discovery returns the sign-in settings. It sends no token.
 func (c *Client) Discovery(ctx context.Context) (*Response[apitype.Discovery], error) {
-	got, err := call[apitype.Discovery](ctx, c, request{method: http.MethodGet, path: apitype.PathDiscovery, anonymous: true})
+	got, err := c.call[apitype.Discovery](ctx, request{method: http.MethodGet, path: apitype.PathDiscovery, anonymous: true})
 	if fault.CodeOf(err) == fault.NotFound { // every zae server has this endpoint
 		return nil, c.unreachable("is not a zae server: %s not found", apitype.PathDiscovery).WithCause(err).
 			WithHint("%s", c.o.Instance.notFoundHint())
@@ -134,28 +134,28 @@ func addonPath(name string) string { return apitype.PathAddonCharts + "/" + url.
 
 // AddAddress registers an addon by address, or refreshes its manifest.
 func (c *Client) AddAddress(ctx context.Context, body apitype.AddressRequest) (*Response[apitype.AddressAnswer], error) {
-	return call[apitype.AddressAnswer](ctx, c, request{method: http.MethodPost, path: apitype.PathAddons, body: body})
+	return c.call[apitype.AddressAnswer](ctx, request{method: http.MethodPost, path: apitype.PathAddons, body: body})
 }
 
 // RemoveAddress unregisters an addon that was added by address.
 func (c *Client) RemoveAddress(ctx context.Context, name string) (*Response[apitype.DeleteAnswer], error) {
-	return call[apitype.DeleteAnswer](ctx, c, request{method: http.MethodDelete, path: apitype.PathAddons + "/" + url.PathEscape(name)})
+	return c.call[apitype.DeleteAnswer](ctx, request{method: http.MethodDelete, path: apitype.PathAddons + "/" + url.PathEscape(name)})
 }
 
 // Audit returns a page of the audit log. Zero arguments mean all addons, the newest entries and the default page size.
 func (c *Client) Audit(ctx context.Context, addon, resource string, before int64, limit int) (*Response[apitype.Audit], error) {
 	query := setParameters(map[string]any{"addon": addon, "resource": resource, "before": before, "limit": limit})
-	return call[apitype.Audit](ctx, c, request{method: http.MethodGet, path: apitype.PathAudit, query: query})
+	return c.call[apitype.Audit](ctx, request{method: http.MethodGet, path: apitype.PathAudit, query: query})
 }
 
 // Me returns the caller as the server sees them.
 func (c *Client) Me(ctx context.Context) (*Response[apitype.Me], error) {
-	return call[apitype.Me](ctx, c, request{method: http.MethodGet, path: apitype.PathMe})
+	return c.call[apitype.Me](ctx, request{method: http.MethodGet, path: apitype.PathMe})
 }
 
 // Apps reads all registered apps.
 func (c *Client) Apps(ctx context.Context) (*Response[apitype.Apps], error) {
-	got, err := call[apitype.Apps](ctx, c, request{method: http.MethodGet, path: apitype.PathApps})
+	got, err := c.call[apitype.Apps](ctx, request{method: http.MethodGet, path: apitype.PathApps})
 	if errors.Is(err, errors.ErrUnsupported) {
 		return c.appsFromList(ctx)
 	}
@@ -164,5 +164,5 @@ func (c *Client) Apps(ctx context.Context) (*Response[apitype.Apps], error) {
 
 // Spaces lists the launchpad sections.
 func (c *Client) Spaces(ctx context.Context) (*Response[[]apitype.Space], error) {
-	return call[[]apitype.Space](ctx, c, request{method: http.MethodGet, path: "/api/portal/spaces"})
+	return c.call[[]apitype.Space](ctx, request{method: http.MethodGet, path: "/api/portal/spaces"})
 }

@@ -76,11 +76,11 @@ func TestPlatform_DryRunIsNeverSent(t *testing.T) {
 		{method: http.MethodPost, path: apitype.PathPreviews},
 	} {
 		c, writes := unidentifiedClient(t, http.NotFound)
-		if _, err := call[object](t.Context(), c, r); !errors.Is(err, errors.ErrUnsupported) || writes.Load() != 0 {
+		if _, err := c.call[object](t.Context(), r); !errors.Is(err, errors.ErrUnsupported) || writes.Load() != 0 {
 			t.Errorf("%s: %d writes, %v", r.method, writes.Load(), err)
 		}
 		c, writes = unidentifiedClient(t, send(502, "text/html", ""))
-		if _, err := call[object](t.Context(), c, r); fault.CodeOf(err) != fault.Unreachable || writes.Load() != 0 {
+		if _, err := c.call[object](t.Context(), r); fault.CodeOf(err) != fault.Unreachable || writes.Load() != 0 {
 			t.Errorf("%s after a failed probe: %d writes, %v", r.method, writes.Load(), err)
 		}
 	}

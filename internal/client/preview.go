@@ -17,7 +17,7 @@ var previewsFeature = feature{
 // Preview plans a change without storing it. A refused plan is a result, not an error. It fails with
 // fault.Unavailable if the server does not support previews.
 func (c *Client) Preview(ctx context.Context, body apitype.PreviewRequest) (*Response[apitype.Preview], error) {
-	return call[apitype.Preview](ctx, c, request{
+	return c.call[apitype.Preview](ctx, request{
 		method:  http.MethodPost,
 		path:    apitype.PathPreviews,
 		body:    body,

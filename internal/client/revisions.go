@@ -17,7 +17,7 @@ var historyFeature = feature{
 // requires apitype.FeatureCarryOver.
 func (c *Client) Rollback(ctx context.Context, name string, revision int64, keepSecrets bool) (*Response[apitype.Rollback], error) {
 	query := setParameters(map[string]any{"revision": revision, "keepSecrets": keepSecrets})
-	return call[apitype.Rollback](ctx, c, request{
+	return c.call[apitype.Rollback](ctx, request{
 		method:  http.MethodGet,
 		path:    addonPath(name) + "/rollback",
 		query:   query,
@@ -29,7 +29,7 @@ func (c *Client) Rollback(ctx context.Context, name string, revision int64, keep
 // have apitype.FeatureAtomic.
 func (c *Client) InstallAtomic(ctx context.Context, name, etag string, o apitype.AtomicOptions) (*Response[apitype.WriteAnswer], error) {
 	body := apitype.InstallRequest{Atomic: &o}
-	return call[apitype.WriteAnswer](ctx, c, request{
+	return c.call[apitype.WriteAnswer](ctx, request{
 		method:  http.MethodPost,
 		path:    addonPath(name) + "/install",
 		body:    body,

@@ -27,7 +27,7 @@ func (o WriteOptions) query() url.Values {
 
 // Services lists the platform services.
 func (c *Client) Services(ctx context.Context) (*Response[apitype.ServiceList], error) {
-	return call[apitype.ServiceList](ctx, c, request{
+	return c.call[apitype.ServiceList](ctx, request{
 		method:  http.MethodGet,
 		path:    apitype.PathServices,
 		feature: servicesFeature,
@@ -36,7 +36,7 @@ func (c *Client) Services(ctx context.Context) (*Response[apitype.ServiceList], 
 
 // Service reads one service.
 func (c *Client) Service(ctx context.Context, ref servicesv1.Ref) (*Response[apitype.Service], error) {
-	return call[apitype.Service](ctx, c, request{method: http.MethodGet, path: servicePath(ref), feature: servicesFeature})
+	return c.call[apitype.Service](ctx, request{method: http.MethodGet, path: servicePath(ref), feature: servicesFeature})
 }
 
 // CreateService creates a service. It fails with fault.NameTaken if the service already exists.
@@ -47,7 +47,7 @@ func (c *Client) CreateService(
 	o WriteOptions,
 ) (*Response[apitype.ServiceChange], error) {
 	body := apitype.CreateServiceRequest{Kind: ref.Kind.Alias(), Name: ref.Name, Spec: spec}
-	return call[apitype.ServiceChange](ctx, c, request{
+	return c.call[apitype.ServiceChange](ctx, request{
 		method:  http.MethodPost,
 		path:    apitype.PathServices,
 		query:   o.query(),
@@ -64,7 +64,7 @@ func (c *Client) PatchService(
 	o WriteOptions,
 ) (*Response[apitype.ServiceChange], error) {
 	body := apitype.PatchServiceRequest{Spec: spec}
-	return call[apitype.ServiceChange](ctx, c, request{
+	return c.call[apitype.ServiceChange](ctx, request{
 		method:  http.MethodPatch,
 		path:    servicePath(ref),
 		query:   o.query(),
@@ -75,7 +75,7 @@ func (c *Client) PatchService(
 
 // DeleteService starts deleting a service. It fails with fault.PlanBlocked if the service is in use.
 func (c *Client) DeleteService(ctx context.Context, ref servicesv1.Ref, o WriteOptions) (*Response[apitype.ServiceChange], error) {
-	return call[apitype.ServiceChange](ctx, c, request{
+	return c.call[apitype.ServiceChange](ctx, request{
 		method:  http.MethodDelete,
 		path:    servicePath(ref),
 		query:   o.query(),
@@ -85,7 +85,7 @@ func (c *Client) DeleteService(ctx context.Context, ref servicesv1.Ref, o WriteO
 
 // Capabilities lists the operators in the catalog.
 func (c *Client) Capabilities(ctx context.Context) (*Response[apitype.CapabilityList], error) {
-	return call[apitype.CapabilityList](ctx, c, request{
+	return c.call[apitype.CapabilityList](ctx, request{
 		method:  http.MethodGet,
 		path:    apitype.PathCapabilities,
 		feature: capabilitiesFeature,
@@ -94,7 +94,7 @@ func (c *Client) Capabilities(ctx context.Context) (*Response[apitype.Capability
 
 // Capability reads the state of one operator.
 func (c *Client) Capability(ctx context.Context, id string) (*Response[servicesv1.CapabilityStatus], error) {
-	return call[servicesv1.CapabilityStatus](ctx, c, request{
+	return c.call[servicesv1.CapabilityStatus](ctx, request{
 		method:  http.MethodGet,
 		path:    capabilityPath(id),
 		feature: capabilitiesFeature,
@@ -103,7 +103,7 @@ func (c *Client) Capability(ctx context.Context, id string) (*Response[servicesv
 
 // HandOverCapability asks the controller to give up ownership of an operator's Helm release.
 func (c *Client) HandOverCapability(ctx context.Context, id string, o WriteOptions) (*Response[apitype.CapabilityClaim], error) {
-	return call[apitype.CapabilityClaim](ctx, c, request{
+	return c.call[apitype.CapabilityClaim](ctx, request{
 		method:  http.MethodPost,
 		path:    capabilityPath(id) + "/hand-over",
 		query:   o.query(),
@@ -113,7 +113,7 @@ func (c *Client) HandOverCapability(ctx context.Context, id string, o WriteOptio
 
 // ClaimCapability asks the controller to take ownership of an operator's Helm release.
 func (c *Client) ClaimCapability(ctx context.Context, id string, o WriteOptions) (*Response[apitype.CapabilityClaim], error) {
-	return call[apitype.CapabilityClaim](ctx, c, request{
+	return c.call[apitype.CapabilityClaim](ctx, request{
 		method:  http.MethodPost,
 		path:    capabilityPath(id) + "/claim",
 		query:   o.query(),

@@ -23,11 +23,11 @@ func scanAddress(r *sql.Rows) (a Address, err error) {
 }
 
 func (s *sqlStore) Address(ctx context.Context, email string) (*Address, error) {
-	return only(rowsOf(ctx, s, selectAddresses+"WHERE address = $1", scanAddress, FoldName(email)))
+	return only(s.rowsOf(ctx, selectAddresses+"WHERE address = $1", scanAddress, FoldName(email)))
 }
 
 func (s *sqlStore) Addresses(ctx context.Context) ([]Address, error) {
-	return rowsOf(ctx, s, selectAddresses+"ORDER BY since, address", scanAddress)
+	return s.rowsOf(ctx, selectAddresses+"ORDER BY since, address", scanAddress)
 }
 
 // Address returns nil if an address has no owner.

@@ -36,5 +36,5 @@ func (s *sqlStore) Attempts(ctx context.Context) (map[string]Attempt, error) {
 
 func (s *sqlStore) attempts(ctx context.Context, where string, args ...any) (map[string]Attempt, error) {
 	fields := func(a *Attempt) []any { return []any{&a.Revision, &a.Registered, (*millis)(&a.Since)} }
-	return rowsByKey(ctx, s, "SELECT addon, revision, registered, since FROM registration_attempts "+where, fields, args...)
+	return s.rowsByKey(ctx, "SELECT addon, revision, registered, since FROM registration_attempts "+where, fields, args...)
 }

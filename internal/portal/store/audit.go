@@ -146,7 +146,7 @@ func (s *sqlStore) Audit(ctx context.Context, q AuditQuery) ([]AuditEntry, error
 	args = append(args, q.Limit)
 	query := `SELECT id, at, subject, client, username, verb, addon, outcome, code, status, trace, changes
 		FROM audit WHERE ` + strings.Join(where, " AND ") + fmt.Sprintf(" ORDER BY id DESC LIMIT $%d", len(args))
-	return rowsOf(ctx, s, query, func(r *sql.Rows) (e AuditEntry, err error) {
+	return s.rowsOf(ctx, query, func(r *sql.Rows) (e AuditEntry, err error) {
 		err = r.Scan(&e.ID, (*millis)(&e.At), &e.Subject, &e.Client, &e.Username, &e.Verb, &e.Addon, &e.Outcome, &e.Code, &e.Status, &e.Trace, &e.Changes)
 		return e, err
 	}, args...)

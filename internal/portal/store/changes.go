@@ -21,7 +21,7 @@ type Changes struct {
 func (s *sqlStore) Changes(ctx context.Context, after int64) (Changes, error) {
 	var c Changes
 	const query = "SELECT n.number, c.user_id FROM change_counter n LEFT JOIN changes c ON c.number > $1"
-	ids, err := rowsOf(ctx, s, query, func(r *sql.Rows) (id sql.NullString, err error) {
+	ids, err := s.rowsOf(ctx, query, func(r *sql.Rows) (id sql.NullString, err error) {
 		err = r.Scan(&c.Last, &id)
 		return id, err
 	}, after)

@@ -65,19 +65,19 @@ func scanCredential(r *sql.Rows) (c Credential, err error) {
 }
 
 func (s *sqlStore) Credential(ctx context.Context, id string) (*Credential, error) {
-	return only(rowsOf(ctx, s, selectCredentials+"id = $1", scanCredential, id))
+	return only(s.rowsOf(ctx, selectCredentials+"id = $1", scanCredential, id))
 }
 
 func (s *sqlStore) CredentialByHash(ctx context.Context, hash string) (*Credential, error) {
-	return only(rowsOf(ctx, s, selectCredentials+"hash = $1", scanCredential, hash))
+	return only(s.rowsOf(ctx, selectCredentials+"hash = $1", scanCredential, hash))
 }
 
 func (s *sqlStore) CredentialsOf(ctx context.Context, userID string, kind CredentialKind) ([]Credential, error) {
-	return rowsOf(ctx, s, selectCredentials+ofUserAndKind+" ORDER BY created DESC, id", scanCredential, userID, kind)
+	return s.rowsOf(ctx, selectCredentials+ofUserAndKind+" ORDER BY created DESC, id", scanCredential, userID, kind)
 }
 
 func (s *sqlStore) APITokens(ctx context.Context) ([]Credential, error) {
-	return rowsOf(ctx, s, selectCredentials+"kind = $1 ORDER BY name, created", scanCredential, KindAPIToken)
+	return s.rowsOf(ctx, selectCredentials+"kind = $1 ORDER BY name, created", scanCredential, KindAPIToken)
 }
 
 func (s *sqlStore) SetCredentialUsed(ctx context.Context, id string, used, expires time.Time) error {

@@ -97,7 +97,7 @@ func (m *move) lockSource(ctx context.Context) error {
 // prepareTarget creates zae's tables, unless the database belongs to another application.
 func (m *move) prepareTarget(ctx context.Context) error {
 	const query = "SELECT tablename FROM pg_tables WHERE schemaname NOT IN ('pg_catalog', 'information_schema') ORDER BY tablename"
-	names, err := rowsOf(ctx, m.target, query, func(r *sql.Rows) (name string, err error) {
+	names, err := m.target.rowsOf(ctx, query, func(r *sql.Rows) (name string, err error) {
 		err = r.Scan(&name)
 		return name, err
 	})

@@ -67,11 +67,11 @@ func (s *sqlStore) RedeemGrant(ctx context.Context, g Grant, now time.Time) (red
 
 func (s *sqlStore) Grant(ctx context.Context, addonUID, token string, now time.Time) (*Grant, error) {
 	const query = "SELECT " + grantColumns + " FROM oidc_grants WHERE token = $1 AND addon_uid = $2 AND expires > $3"
-	return only(rowsOf(ctx, s, query, scanGrant, token, addonUID, now.UnixMilli()))
+	return only(s.rowsOf(ctx, query, scanGrant, token, addonUID, now.UnixMilli()))
 }
 
 func (s *sqlStore) SigningKey(ctx context.Context, id string) (*string, error) {
-	return only(rowsOf(ctx, s, "SELECT encrypted FROM oidc_keys WHERE id = $1", scanString, id))
+	return only(s.rowsOf(ctx, "SELECT encrypted FROM oidc_keys WHERE id = $1", scanString, id))
 }
 
 func (s *sqlStore) AddSigningKey(ctx context.Context, id, encrypted string) error {

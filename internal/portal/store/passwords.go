@@ -51,15 +51,15 @@ func (s *sqlStore) AddPassword(ctx context.Context, p Password) (added bool, err
 }
 
 func (s *sqlStore) Password(ctx context.Context, hash string) (*Password, error) {
-	return only(rowsOf(ctx, s, "SELECT "+passwordColumns+" FROM passwords WHERE hash = $1", scanPassword, hash))
+	return only(s.rowsOf(ctx, "SELECT "+passwordColumns+" FROM passwords WHERE hash = $1", scanPassword, hash))
 }
 
 func (s *sqlStore) PasswordsOf(ctx context.Context, userID string) ([]Password, error) {
-	return rowsOf(ctx, s, "SELECT "+passwordColumns+" FROM passwords WHERE user_id = $1 ORDER BY addon, created, id", scanPassword, userID)
+	return s.rowsOf(ctx, "SELECT "+passwordColumns+" FROM passwords WHERE user_id = $1 ORDER BY addon, created, id", scanPassword, userID)
 }
 
 func (s *sqlStore) PasswordHashes(ctx context.Context) ([]string, error) {
-	return rowsOf(ctx, s, "SELECT hash FROM passwords", scanString)
+	return s.rowsOf(ctx, "SELECT hash FROM passwords", scanString)
 }
 
 func (s *sqlStore) SetPasswordUsed(ctx context.Context, hash string, now time.Time) error {

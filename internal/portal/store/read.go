@@ -106,7 +106,7 @@ func scanComponent(r *sql.Rows) (addon string, c appmanifest.Component, err erro
 }
 
 // rowsOf runs a query and scans its rows.
-func rowsOf[T any](ctx context.Context, s *sqlStore, query string, scan func(*sql.Rows) (T, error), args ...any) (all []T, err error) {
+func (s *sqlStore) rowsOf[T any](ctx context.Context, query string, scan func(*sql.Rows) (T, error), args ...any) (all []T, err error) {
 	err = s.query(ctx, func(ctx context.Context, q querier) error {
 		rows, err := q.QueryContext(ctx, query, args...)
 		all, err = collect(rows, err, scan)
@@ -116,9 +116,9 @@ func rowsOf[T any](ctx context.Context, s *sqlStore, query string, scan func(*sq
 }
 
 // rowsByKey runs a query whose first column is a key. fields returns the destinations of the other columns.
-func rowsByKey[T any](ctx context.Context, s *sqlStore, query string, fields func(*T) []any, args ...any) (map[string]T, error) {
+func (s *sqlStore) rowsByKey[T any](ctx context.Context, query string, fields func(*T) []any, args ...any) (map[string]T, error) {
 	all := map[string]T{}
-	_, err := rowsOf(ctx, s, query, func(r *sql.Rows) (key string, err error) {
+	_, err := s.rowsOf(ctx, query, func(r *sql.Rows) (key string, err error) {
 		var row T
 		err = r.Scan(append([]any{&key}, fields(&row)...)...)
 		all[key] = row
@@ -128,7 +128,7 @@ func rowsByKey[T any](ctx context.Context, s *sqlStore, query string, fields fun
 }
 
 func (s *sqlStore) Sources(ctx context.Context) (map[string]Source, error) {
-	return rowsByKey(ctx, s, "SELECT key, source FROM addons", func(source *Source) []any { return []any{source} })
+	return s.rowsByKey(ctx, "SELECT key, source FROM addons", func(source *Source) []any { return []any{source} })
 }
 
 func (s *sqlStore) App(ctx context.Context, key string) (*App, error) {
@@ -144,7 +144,7 @@ func (s *sqlStore) App(ctx context.Context, key string) (*App, error) {
 func (s *sqlStore) Apps(ctx context.Context) ([]App, error) { return s.apps(ctx, "") }
 
 func (s *sqlStore) apps(ctx context.Context, where string, args ...any) ([]App, error) {
-	all, err := rowsOf(ctx, s, `SELECT key, COALESCE(addon, ''), proxy_key, proxy_url, base_url, title, description, icon FROM apps `+where,
+	all, err := s.rowsOf(ctx, `SELECT key, COALESCE(addon, ''), proxy_key, proxy_url, base_url, title, description, icon FROM apps `+where,
 		func(r *sql.Rows) (a App, err error) {
 			err = r.Scan(&a.Key, &a.Addon, &a.ProxyKey, &a.ProxyURL, &a.BaseURL, &a.Title, &a.Description, &a.Icon)
 			return a, err
@@ -153,7 +153,7 @@ func (s *sqlStore) apps(ctx context.Context, where string, args ...any) ([]App, 
 }
 
 func (s *sqlStore) Tiles(ctx context.Context) ([]appmanifest.TileRow, error) {
-	all, err := rowsOf(ctx, s, `SELECT key, app, title, description, icon, target, space_key, space_title, space_ord, ord FROM tiles`,
+	all, err := s.rowsOf(ctx, `SELECT key, app, title, description, icon, target, space_key, space_title, space_ord, ord FROM tiles`,
 		func(r *sql.Rows) (t appmanifest.TileRow, err error) {
 			err = r.Scan(&t.Key, &t.App, &t.Title, &t.Description, &t.Icon, &t.Target, &t.Space.Key, &t.Space.Title,
 				&t.Space.Ord, &t.Ord)
@@ -163,7 +163,7 @@ func (s *sqlStore) Tiles(ctx context.Context) ([]appmanifest.TileRow, error) {
 }
 
 func (s *sqlStore) Slots(ctx context.Context) ([]appmanifest.SlotRow, error) {
-	all, err := rowsOf(ctx, s, `SELECT key, app, slot, kind, label, icon, url, ord FROM slots`,
+	all, err := s.rowsOf(ctx, `SELECT key, app, slot, kind, label, icon, url, ord FROM slots`,
 		func(r *sql.Rows) (sl appmanifest.SlotRow, err error) {
 			err = r.Scan(&sl.Key, &sl.App, &sl.Slot, &sl.Kind, &sl.Label, &sl.Icon, &sl.URL, &sl.Ord)
 			return sl, err
@@ -185,5 +185,5 @@ func (s *sqlStore) Failures(ctx context.Context) (map[string]Failure, error) {
 
 func (s *sqlStore) failures(ctx context.Context, where string, args ...any) (map[string]Failure, error) {
 	fields := func(f *Failure) []any { return []any{&f.Message, (*millis)(&f.Since)} }
-	return rowsByKey(ctx, s, "SELECT addon, message, since FROM registration_errors "+where, fields, args...)
+	return s.rowsByKey(ctx, "SELECT addon, message, since FROM registration_errors "+where, fields, args...)
 }

@@ -122,17 +122,17 @@ func (s *sqlStore) CompleteSession(ctx context.Context, c Completion) (done *Ses
 }
 
 func (s *sqlStore) Session(ctx context.Context, id string) (*Session, error) {
-	return only(rowsOf(ctx, s, selectSessions+"id = $1 AND challenge = ''", scanSession, id))
+	return only(s.rowsOf(ctx, selectSessions+"id = $1 AND challenge = ''", scanSession, id))
 }
 
 func (s *sqlStore) SessionsOf(ctx context.Context, userID string, now time.Time) ([]Session, error) {
 	const where = "user_id = $1 AND challenge = '' AND expires > $2 ORDER BY started DESC, id"
-	return rowsOf(ctx, s, selectSessions+where, scanSession, userID, now.UnixMilli())
+	return s.rowsOf(ctx, selectSessions+where, scanSession, userID, now.UnixMilli())
 }
 
 func (s *sqlStore) UnlinkedSessions(ctx context.Context) ([]Session, error) {
 	const query = "SELECT subject, MAX(expires) FROM sessions WHERE user_id = '' AND challenge = '' GROUP BY subject ORDER BY MIN(expires)"
-	return rowsOf(ctx, s, query, func(r *sql.Rows) (n Session, err error) {
+	return s.rowsOf(ctx, query, func(r *sql.Rows) (n Session, err error) {
 		err = r.Scan(&n.Subject, (*millis)(&n.Expires))
 		return n, err
 	})
@@ -168,5 +168,5 @@ func (s *sqlStore) PublishKey(ctx context.Context, id, jwk string, now, expires 
 }
 
 func (s *sqlStore) PublicKeys(ctx context.Context, now time.Time) ([]string, error) {
-	return rowsOf(ctx, s, "SELECT jwk FROM public_keys WHERE expires > $1 ORDER BY expires DESC", scanString, now.UnixMilli())
+	return s.rowsOf(ctx, "SELECT jwk FROM public_keys WHERE expires > $1 ORDER BY expires DESC", scanString, now.UnixMilli())
 }

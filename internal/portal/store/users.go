@@ -82,17 +82,17 @@ func only[T any](rows []T, err error) (*T, error) {
 }
 
 func (s *sqlStore) User(ctx context.Context, id string) (*User, error) {
-	return only(rowsOf(ctx, s, selectUsers+byIdentity, scanUser, id))
+	return only(s.rowsOf(ctx, selectUsers+byIdentity, scanUser, id))
 }
 
 func (s *sqlStore) UserByName(ctx context.Context, name string) (*User, error) {
-	return only(rowsOf(ctx, s, selectUsers+"name_key = $1", scanUser, FoldName(name)))
+	return only(s.rowsOf(ctx, selectUsers+"name_key = $1", scanUser, FoldName(name)))
 }
 
 func (s *sqlStore) SearchUsers(ctx context.Context, text string, offset, limit int) ([]User, error) {
 	pattern := "%" + escapeLike(FoldName(text)) + "%"
 	const where = "issuer <> '' AND search LIKE $1 ESCAPE '!' ORDER BY search, id LIMIT $2 OFFSET $3"
-	return rowsOf(ctx, s, selectUsers+where, scanUser, pattern, limit, offset)
+	return s.rowsOf(ctx, selectUsers+where, scanUser, pattern, limit, offset)
 }
 
 // escapeLike quotes text for a LIKE pattern whose escape character is '!'.
@@ -101,19 +101,19 @@ func escapeLike(text string) string {
 }
 
 func (s *sqlStore) AllUsers(ctx context.Context) ([]User, error) {
-	return rowsOf(ctx, s, selectUsers+"TRUE ORDER BY named, id", scanUser)
+	return s.rowsOf(ctx, selectUsers+"TRUE ORDER BY named, id", scanUser)
 }
 
 func (s *sqlStore) BlockedUsers(ctx context.Context) ([]User, error) {
-	return rowsOf(ctx, s, selectUsers+"blocked = 1", scanUser)
+	return s.rowsOf(ctx, selectUsers+"blocked = 1", scanUser)
 }
 
 func (s *sqlStore) UsersWhoLostTheirName(ctx context.Context) ([]User, error) {
-	return rowsOf(ctx, s, selectUsers+"name_key IS NULL AND assigned = 1 AND issuer <> ''", scanUser)
+	return s.rowsOf(ctx, selectUsers+"name_key IS NULL AND assigned = 1 AND issuer <> ''", scanUser)
 }
 
 func (s *sqlStore) RoleClients(ctx context.Context) ([]string, error) {
-	return rowsOf(ctx, s, "SELECT client FROM role_clients", scanString)
+	return s.rowsOf(ctx, "SELECT client FROM role_clients", scanString)
 }
 
 func (s *sqlStore) AddRoleClient(ctx context.Context, client string) error {
