@@ -14,7 +14,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -297,7 +296,7 @@ func TestGet_OmitsSecretValues(t *testing.T) {
 	a := b.setStatus("example", func(a *v1alpha1.ZaentrumAddon) {
 		running(a)
 		a.Status.Message = "all well"
-		a.Status.Jobs = []v1alpha1.JobRun{{Name: "example-migrate", State: v1alpha1.JobComplete, FinishTime: ptr.To(metav1.Now().Rfc3339Copy()), Deleted: true, Run: "1"}}
+		a.Status.Jobs = []v1alpha1.JobRun{{Name: "example-migrate", State: v1alpha1.JobComplete, FinishTime: new(metav1.Now().Rfc3339Copy()), Deleted: true, Run: "1"}}
 	})
 	b.must(b.db.Register(t.Context(), store.Registration{
 		Source: store.SourceChart, Manifest: &appmanifest.Manifest{Service: "example"}, Place: appmanifest.Place{ProxyURL: "http://example", Workload: "example"},

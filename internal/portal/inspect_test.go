@@ -15,7 +15,6 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/utils/ptr"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
@@ -167,17 +166,17 @@ func TestCheck_ReportsComponents(t *testing.T) {
 	lease := &coordinationv1.Lease{
 		ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: "zae-operator"},
 		Spec: coordinationv1.LeaseSpec{
-			HolderIdentity: ptr.To("one"), LeaseDurationSeconds: ptr.To[int32](90), RenewTime: ptr.To(metav1.NewMicroTime(time.Now().Add(-5 * time.Second))),
+			HolderIdentity: new("one"), LeaseDurationSeconds: new(int32(90)), RenewTime: new(metav1.NewMicroTime(time.Now().Add(-5 * time.Second))),
 		},
 	}
 	b.must(b.cluster.Create(t.Context(), lease))
 	b.wantCheck("operator", apitype.CheckOK, "renewing Lease")
-	lease.Spec.RenewTime = ptr.To(metav1.NewMicroTime(time.Now().Add(-2 * time.Minute)))
+	lease.Spec.RenewTime = new(metav1.NewMicroTime(time.Now().Add(-2 * time.Minute)))
 	b.must(b.cluster.Update(t.Context(), lease))
 	b.createAddon("waiting", v1alpha1.ZaentrumAddonSpec{Chart: v1alpha1.ChartSource{Ref: exampleRef, Version: "1.2.0"}})
 	b.wantCheck("operator", apitype.CheckFailed, "was last renewed 2m")
 	b.wantCheck("operator", apitype.CheckFailed, "; not planned yet: waiting")
-	lease.Spec.HolderIdentity = ptr.To("")
+	lease.Spec.HolderIdentity = new("")
 	b.must(b.cluster.Update(t.Context(), lease))
 	b.wantCheck("operator", apitype.CheckFailed, "has no holder")
 

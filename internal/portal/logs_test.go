@@ -21,7 +21,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/rest"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -112,7 +111,7 @@ func (b *fixture) exampleMeta(name string, controller client.Object) metav1.Obje
 	meta := metav1.ObjectMeta{Namespace: b.namespace, Name: name, Labels: map[string]string{v1alpha1.LabelAddon: "example"}}
 	if controller != nil {
 		meta.OwnerReferences = []metav1.OwnerReference{{
-			APIVersion: "v1", Kind: "Controller", Name: controller.GetName(), UID: controller.GetUID(), Controller: ptr.To(true),
+			APIVersion: "v1", Kind: "Controller", Name: controller.GetName(), UID: controller.GetUID(), Controller: new(true),
 		}}
 	}
 	return meta

@@ -14,7 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/events"
-	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -193,7 +192,7 @@ func (c *Collector) deleteExpired(ctx context.Context, a *v1alpha1.ZaentrumAddon
 		return unreferencedTTL, nil // the addon exists again
 	}
 
-	err = c.Client.Delete(ctx, resources.MetadataOf(s), client.Preconditions{UID: ptr.To(s.GetUID()), ResourceVersion: ptr.To(s.GetResourceVersion())})
+	err = c.Client.Delete(ctx, resources.MetadataOf(s), client.Preconditions{UID: new(s.GetUID()), ResourceVersion: new(s.GetResourceVersion())})
 	if err != nil {
 		return 0, resources.IgnoreStale(err)
 	}

@@ -58,7 +58,7 @@ func parseQuery(r *http.Request, extra ...string) (q query, err error) {
 		if at, err := time.Parse(time.RFC3339, values.Get("since")); err == nil {
 			q.sinceTime = &metav1.Time{Time: at}
 		} else if age, err := time.ParseDuration(values.Get("since")); err == nil && age > 0 {
-			q.sinceSeconds = ptr.To(int64(math.Ceil(age.Seconds())))
+			q.sinceSeconds = new(int64(math.Ceil(age.Seconds())))
 		} else {
 			return q, httpx.Malformed("since must be a positive duration such as 10m, or an RFC 3339 time")
 		}
