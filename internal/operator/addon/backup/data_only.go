@@ -150,13 +150,13 @@ func (r dataMatcher) sourceRelease(ctx context.Context, saved *record) (Release,
 func (r dataMatcher) matchVolumes(ctx context.Context, saved, target *record) error {
 	for _, v := range saved.Volumes {
 		savedPart := v.part()
-		if v.Kept {
+		if v.Protected {
 			r.warn("the kept %s is left out", savedPart)
 			continue
 		}
 		v.Name = r.matchClaim(v.Name, target)
 		if v.Name == "" {
-			if !v.Empty {
+			if !v.Skipped {
 				target.Source.Unmatched = append(target.Source.Unmatched, savedPart)
 			}
 			continue
@@ -181,7 +181,7 @@ func (r dataMatcher) matchVolumes(ctx context.Context, saved, target *record) er
 func (r dataMatcher) matchClaim(savedName string, target *record) string {
 	for _, name := range r.localNames(savedName) {
 		_, taken := target.Source.Parts[claimPrefix+name]
-		if !taken && !r.isObsolete(name) {
+		if !taken && !r.isUnrendered(name) {
 			return name
 		}
 	}

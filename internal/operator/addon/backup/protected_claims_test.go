@@ -10,7 +10,7 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 )
 
-// protectClaim makes the PVC notes obsolete in an addon that keeps its data. The phase is Ready in either case.
+// protectClaim makes notes a protected PVC. The phase is Ready in either case.
 func (c *fakeCluster) protectClaim(healthy bool) {
 	a := c.addon("notes")
 	a.Annotations = map[string]string{v1alpha1.AnnotationKeepData: "true"}
@@ -63,7 +63,7 @@ func TestProtectedClaim_IsSavedWithoutAStopOnceTheRevisionIsHealthy(t *testing.T
 	c.equal("the plan of an upgrade", c.controller.Effects(c.addon("notes")), "[{backup-first backs up the addon first}]")
 
 	t.Log("a backup without the PVC leaves its files alone")
-	c.kill(jobSaveKept)
+	c.kill(jobSaveProtected)
 	restored := c.restore(taskSpec{Backup: c.backUp()}, "")
 	c.equal("the deleted data", restored.Plan.Deletes, "[]")
 	c.contains(restored.Warnings, "pvc/notes is not in the backup, and keeps its data")

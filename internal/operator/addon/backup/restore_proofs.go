@@ -48,7 +48,7 @@ func (r restoreSteps) prove(ctx context.Context) error {
 func (r restoreSteps) proveBeforeOverwrite(ctx context.Context, target, safety *record) error {
 	progress := r.task.Status.Restore
 	for _, v := range safety.Volumes {
-		if v.Empty { // an empty volume has no files to recover
+		if v.Skipped { // the safety backup has no files to recover from this volume
 			r.markRecoverable(v.part())
 		}
 	}

@@ -50,9 +50,9 @@ func suitsSinglePod(rec *record, summary *v1alpha1.AddonBackups, known *ledger, 
 
 // fitsOnePod reports whether one pod can save the data. Two PVCs may need different nodes or users.
 func (rec *record) fitsOnePod() bool {
-	isKept := func(v volume) bool { return v.Kept }
+	hasProtected := slices.ContainsFunc(rec.Volumes, func(v volume) bool { return v.Protected })
 	readsLiveData := rec.Backup.Live && len(rec.Backup.Data) > 0
-	return len(rec.Volumes) <= 1 && len(rec.Services) <= 1 && !slices.ContainsFunc(rec.Volumes, isKept) && !readsLiveData
+	return len(rec.Volumes) <= 1 && len(rec.Services) <= 1 && !hasProtected && !readsLiveData
 }
 
 // singlePodID identifies the backup of a single pod. It differs from the ID of an ordinary backup that follows, so that a late

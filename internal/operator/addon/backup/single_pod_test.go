@@ -214,7 +214,7 @@ func TestSuitsSinglePod(t *testing.T) {
 		"new PVC":            {func(in *inputs) { in.summary.Last.Data = nil }, false},
 		"two PVCs":           {func(in *inputs) { in.rec.Volumes = make([]volume, 2) }, false},
 		"two databases":      {func(in *inputs) { in.rec.Services = make([]servicesv1.Service, 2) }, false},
-		"kept PVC":           {func(in *inputs) { in.rec.Volumes[0].Kept = true }, false},
+		"kept PVC":           {func(in *inputs) { in.rec.Volumes[0].Protected = true }, false},
 		"live":               {func(in *inputs) { in.rec.Backup.Live = true }, false},
 		"failed backup":      {func(in *inputs) { in.summary.Failure = &v1alpha1.TaskFailure{} }, false},
 		"failed sync":        {func(in *inputs) { in.ledger.SyncError = "unreachable" }, false},

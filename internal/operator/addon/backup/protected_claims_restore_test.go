@@ -41,7 +41,7 @@ func (c *fakeCluster) forbidMounts() {
 
 func withoutClaims(s *v1alpha1.ZaentrumAddonStatus) { s.VolumeClaims = nil }
 
-func TestKeptClaim_ReturnsInARecovery(t *testing.T) {
+func TestProtectedClaim_ReturnsInARecovery(t *testing.T) {
 	c := newCluster(t)
 	c.writePrivate("saved")
 	first := c.backUp()
@@ -63,7 +63,7 @@ func TestKeptClaim_ReturnsInARecovery(t *testing.T) {
 	}
 }
 
-func TestKeptClaim_AddsNoDowntime(t *testing.T) {
+func TestProtectedClaim_AddsNoDowntime(t *testing.T) {
 	c := withPostgres(t, managed)
 	c.writePrivate("saved")
 	c.protectClaim(true)
@@ -76,7 +76,7 @@ func TestKeptClaim_AddsNoDowntime(t *testing.T) {
 	c.equal("stopped for the database", status.StoppedAt != nil, true)
 }
 
-func TestKeptClaim_UnreadableKeepsItsLastBackup(t *testing.T) {
+func TestProtectedClaim_UnreadableKeepsItsLastBackup(t *testing.T) {
 	c := newCluster(t)
 	c.write("saved")
 	last := c.backUp()
@@ -99,22 +99,22 @@ func TestKeptClaim_UnreadableKeepsItsLastBackup(t *testing.T) {
 	c.contains(c.do(v1alpha1.ActionBackup, taskSpec{Live: true}, "").Expired, last)
 }
 
-func TestKeptClaim_StuckJobDoesNotFailTheBackup(t *testing.T) {
+func TestProtectedClaim_StuckJobDoesNotFailTheBackup(t *testing.T) {
 	c := newCluster(t)
 	c.write("saved")
 	c.protectClaim(true)
 	backup := c.await(c.start(taskSpec{Action: v1alpha1.ActionBackup, Addon: "notes"}), v1alpha1.BackupRecording)
 	for _, pod := range items[*corev1.Pod](c, &corev1.PodList{}) {
-		if strings.Contains(pod.Name, jobSaveKept) {
+		if strings.Contains(pod.Name, jobSaveProtected) {
 			pod.Status = corev1.PodStatus{Phase: corev1.PodRunning}
 			c.must(c.api.Status().Update(t.Context(), pod))
 		}
 	}
-	c.clock = c.clock.Add(keptTimeout)
+	c.clock = c.clock.Add(protectedTimeout)
 	c.equal("the backup", contents(c.finish(backup, "").Backup), "[] without [pvc/notes]")
 }
 
-func TestKeptClaim_IsNotReplaced(t *testing.T) {
+func TestProtectedClaim_IsNotReplaced(t *testing.T) {
 	for name, healthy := range map[string]bool{"healthy": true, "after an unhealthy upgrade": false} {
 		t.Run(name, func(t *testing.T) {
 			c := newCluster(t)
@@ -133,7 +133,7 @@ func TestKeptClaim_IsNotReplaced(t *testing.T) {
 	}
 }
 
-func TestKeptClaim_ForeignClaimDoesNotBlockARestore(t *testing.T) {
+func TestProtectedClaim_ForeignClaimDoesNotBlockARestore(t *testing.T) {
 	c := newCluster(t)
 	c.write("saved")
 	c.protectClaim(true)
@@ -146,7 +146,7 @@ func TestKeptClaim_ForeignClaimDoesNotBlockARestore(t *testing.T) {
 	c.contains(c.restore(taskSpec{}, "").Warnings, "the kept pvc/notes is not restored")
 }
 
-func TestKeptClaim_IsReplacedOnceTheAddonUsesItAgain(t *testing.T) {
+func TestProtectedClaim_IsReplacedOnceTheAddonUsesItAgain(t *testing.T) {
 	c := newCluster(t)
 	c.write("saved")
 	c.protectClaim(true)
