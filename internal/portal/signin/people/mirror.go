@@ -44,7 +44,7 @@ func (s *Service) Run(ctx context.Context) {
 	for running := true; running; running = async.Sleep(ctx, s.Timing.Intervals.PeopleSync) {
 		s.importAll(ctx, true)
 		s.recordAccounts(ctx)
-		if !s.imports.started.Load() { // the mirror may hold more than the database
+		if !s.imports.started.Load() { // until it is imported, the mirror may have accounts that the database lacks
 			continue
 		}
 		if current := s.mirror.current.Swap(true); current && s.Now().Before(due) {
@@ -101,8 +101,10 @@ func (s *Service) writeMirror(ctx context.Context) error {
 	}
 
 	// The database may have been replaced with an older copy, so nothing is overwritten before it is merged.
-	saved, damage := decodeAccounts(mirror.BinaryData[mirrorKey])
-	if damage == nil && len(mirror.OwnerReferences) == 0 && !covers(accounts, saved) {
+	mirrored := expandMirror(mirror.BinaryData[mirrorKey])
+	var saved []mirrorEntry
+	readable := json.Unmarshal(mirrored, &saved) == nil
+	if readable && len(mirror.OwnerReferences) == 0 && !covers(accounts, saved) {
 		if err := s.mergeEntries(ctx, saved); err != nil {
 			return err
 		}
@@ -115,7 +117,7 @@ func (s *Service) writeMirror(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if hasContent(mirror.BinaryData[mirrorKey], text) {
+	if hasContent(mirrored, text) {
 		return nil
 	}
 
@@ -164,7 +166,8 @@ func (s *Service) mirrorEntries(ctx context.Context) (entries []mirrorEntry, _ e
 	return append(entries, stored...), nil
 }
 
-// storedEntries leaves out the accounts that the provider's next token would recreate.
+// storedEntries returns the accounts and addresses in the database. It leaves out an account that holds no decision, such as a
+// name or a block, because the user's next sign-in recreates it.
 func (s *Service) storedEntries(ctx context.Context) (entries []mirrorEntry, _ error) {
 	users, err := s.Store.AllUsers(ctx)
 	if err != nil {
@@ -187,10 +190,20 @@ func (s *Service) storedEntries(ctx context.Context) (entries []mirrorEntry, _ e
 	return entries, nil
 }
 
-// hasContent compares a mirror uncompressed, because another build of zae may compress differently.
-func hasContent(mirror, text []byte) bool {
-	stored, err := compress.Expand(mirror, maxDecoded)
-	return err == nil && bytes.Equal(bytes.TrimSpace(stored), text)
+// expandMirror returns the uncompressed text of a mirror. It returns nil if the mirror is missing or damaged, so that the
+// caller overwrites it.
+func expandMirror(data []byte) []byte {
+	text, err := compress.Expand(data, maxDecoded)
+	if err != nil {
+		return nil
+	}
+	return text
+}
+
+// hasContent reports whether an expanded mirror already has the text. The compressed bytes cannot be compared, because
+// another build of zae may compress differently.
+func hasContent(mirrored, text []byte) bool {
+	return bytes.Equal(bytes.TrimSpace(mirrored), text)
 }
 
 func decodeAccounts(data []byte) (accounts []mirrorEntry, _ error) {

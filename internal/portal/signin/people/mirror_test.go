@@ -31,7 +31,7 @@ func TestHasContent(t *testing.T) {
 		"a truncated checksum":      {current[:len(current)-1], false},
 		"no mirror":                 {nil, false},
 	} {
-		if got := hasContent(tc.stored, text); got != tc.want {
+		if got := hasContent(expandMirror(tc.stored), text); got != tc.want {
 			t.Errorf("%s: got %t, want %t", name, got, tc.want)
 		}
 	}
