@@ -109,6 +109,9 @@ func isUnset(tree map[string]any, path []string) bool {
 func empty(v any) bool { return v == nil || v == "" }
 
 // Checksum returns the hex SHA-256 of the values as JSON with sorted keys, or "" if they cannot be encoded.
+//
+// The result must not change between releases, because a new checksum restarts an addon's pods. JSON replaces each byte that
+// is not valid UTF-8 with U+FFFD, so two binary values that differ only in such bytes have the same checksum.
 func Checksum(merged map[string]any) string {
 	text, err := json.Marshal(merged)
 	if err != nil {

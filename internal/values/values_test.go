@@ -120,6 +120,27 @@ func TestChecksum(t *testing.T) {
 	}
 }
 
+// A checksum that differs from the deployed one restarts an addon's pods, so these are the checksums of release 0.14.0.
+func TestChecksum_IsStableAcrossReleases(t *testing.T) {
+	for name, tc := range map[string]struct {
+		tree map[string]any
+		want string
+	}{
+		"valid text": {
+			map[string]any{"a": int64(1), "text": "<é\ufffd&\u2028\n"},
+			"6ba5429529f43bbf6b0394a6623df1cde7c38b3078c32cb7af5e1b7627715432",
+		},
+		"bytes that are not UTF-8": {
+			map[string]any{"keystore": "a\xfe\xed\x00b"},
+			"c3920d8acaf70aae240eb3b59844109733883b162cd69af917d3dd9d8cafeefe",
+		},
+	} {
+		if got := Checksum(tc.tree); got != tc.want {
+			t.Errorf("%s: got the checksum %s, want %s", name, got, tc.want)
+		}
+	}
+}
+
 func TestGenerate(t *testing.T) {
 	raw := bytes.Repeat([]byte{0xfb, 0xff}, 16)
 	for kind, want := range map[string]string{
