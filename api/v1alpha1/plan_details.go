@@ -89,6 +89,7 @@ const (
 	DetailKeptSecretUnused  = "kept-secret-unused"         // a kept secret input or binding is not set, although the chart declares it
 
 	DetailScaledToZero = "scaled-to-zero" // the addon was scaled to zero by an autoscaler or kubectl scale, and the plan does not start it
+	DetailDiffMasked   = "diff-masked"    // a preview's diff masks all old or all new values, because the chart cannot be rendered with placeholder secrets
 )
 
 // The IDs of effects.

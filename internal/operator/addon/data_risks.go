@@ -54,7 +54,7 @@ func (r *reconciler) findDataRisks(
 	risks := &dataRisks{change: change}
 	review := &outcome{plan: p.Plan.DeepCopy()}
 	if needsComparison(a, p) {
-		deployed := r.checkDeployed(ctx, a, request, r.engine.Worker, known)
+		deployed := r.checkDeployed(ctx, a, request, known)
 		review.addComparison(a, deployed, p)
 		risks.mountsUnknown = mountsUnknown(a, deployed.Version())
 	}

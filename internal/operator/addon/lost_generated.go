@@ -27,7 +27,7 @@ func (r *planner) findLostGenerated(
 		return nil
 	}
 
-	deployed := r.checkDeployed(ctx, a, request, r.engine.Worker, known)
+	deployed := r.checkDeployed(ctx, a, request, known)
 	if deployed == nil || deployed.Retryable || deployedValuesUnknown(a) {
 		if !controllerutil.ContainsFinalizer(a, v1alpha1.FinalizerData) { // it is set before a generated value is deployed
 			return nil

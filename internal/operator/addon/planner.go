@@ -201,36 +201,3 @@ func (r *planner) check(
 	known.SetDerived(*derived)
 	return checked, nil
 }
-
-// planForReview builds the plan that a user confirms, for a suspended addon or a preview.
-func (r *planner) planForReview(
-	ctx context.Context,
-	a *v1alpha1.ZaentrumAddon,
-	request engine.Request,
-	known *redaction.Secrets,
-) (*outcome, *engine.Previewed, error) {
-	checked, err := r.check(ctx, a, request, known)
-	if err != nil {
-		return nil, nil, err
-	}
-	previewed, err := r.engine.Preview(ctx, request, checked, owner(a))
-	if err != nil {
-		return nil, nil, err
-	}
-	o := previewOutcome(a, previewed)
-	o.markReviewed(a)
-	o.omitFalseDowngrade(a)
-	plan.Warn(o.plan, previewed.NewKeyWarnings(o.plan, known.Generated)...)
-	if previewed.Stale != "" && !plan.SpecIsDeployed(a) {
-		plan.Warn(o.plan, staleMessage(previewed.Stale, o.plan.Chart.Digest))
-	}
-	if len(previewed.StillProtected) > 0 {
-		plan.Warn(o.plan, plan.DescribeProtected(a.Namespace, previewed.StillProtected))
-	}
-	if err := r.addBackupEffects(ctx, a, previewed); err != nil {
-		return nil, nil, err
-	}
-	r.addCertificateEffect(a, previewed)
-	previewed.WarnScaledToZero()
-	return o, previewed, nil
-}

@@ -109,6 +109,27 @@ func TestPreview_MatchesStoredPlan(t *testing.T) {
 	}
 }
 
+func TestPreview_RefusedHasTheWarningsOfItsStoredPlan(t *testing.T) {
+	t.Parallel()
+	h := newFixture(t)
+	a := h.boundExample("addon/example", "addon/notes")
+	a.Spec.Values = rawValues(`{"worker":{"replicas":"many"}}`)
+	h.secret(a.Spec.ValuesFrom[0].Name, "example", map[string]string{"uri": canary})
+
+	previewed := h.waitPreview(h.createPreview(a, ""), v1alpha1.PhasePlanFailed).Plan
+	stored := h.create(a, v1alpha1.PhasePlanFailed).Status.Plan
+	if !slices.Equal(previewed.Warnings, stored.Warnings) {
+		t.Errorf("the preview has the warnings %q, but the stored plan has %q", previewed.Warnings, stored.Warnings)
+	}
+	const shared = "postgres/main is also used by addon/notes"
+	if !strings.Contains(fmt.Sprint(stored.Warnings), shared) {
+		t.Errorf("the stored plan has the warnings %q, want one with %q", stored.Warnings, shared)
+	}
+	if apitype.PlanDigest(previewed) != apitype.PlanDigest(stored) {
+		t.Errorf("the digests differ:\npreviewed %+v\nstored %+v", previewed, stored)
+	}
+}
+
 func TestPreview_MasksDerivedValues(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)
