@@ -3,9 +3,9 @@ package values
 import (
 	"bytes"
 	"encoding/json"
+	"encoding/json/jsontext"
 	"iter"
 	"strconv"
-	"strings"
 )
 
 // JSONKind is the type of a JSONNode.
@@ -112,7 +112,7 @@ func (n *JSONNode) Child(segment string) *JSONNode {
 	if i, err := strconv.Atoi(segment); err == nil && n != nil && i >= 0 && i < len(n.Items) {
 		return n.Items[i]
 	}
-	return n.Field(strings.ReplaceAll(strings.ReplaceAll(segment, "~1", "/"), "~0", "~"))
+	return n.Field(jsontext.Pointer("/" + segment).LastToken())
 }
 
 // Is reports whether n exists and has the kind.

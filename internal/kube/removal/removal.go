@@ -5,8 +5,8 @@ package removal
 import (
 	"context"
 	"encoding/json"
+	"encoding/json/jsontext"
 	"fmt"
-	"strings"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -109,13 +109,14 @@ func (r Removal) patch(value string) *unstructured.Unstructured {
 	return u
 }
 
-// withdraw restores the annotation, also after ctx was canceled. It leaves the choice of a later removal.
+// withdraw restores the previous annotation, even if ctx was canceled. It changes nothing if a later removal has recorded
+// its own choice.
 func (r Removal) withdraw(ctx context.Context, choice v1alpha1.RemovalChoice) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), withdrawTimeout)
 	defer cancel()
 
 	type operation = map[string]any
-	path := "/metadata/annotations/" + strings.ReplaceAll(v1alpha1.AnnotationRemoval, "/", "~1")
+	path := jsontext.Pointer("/metadata/annotations").AppendToken(v1alpha1.AnnotationRemoval)
 	restore := operation{"op": "remove", "path": path}
 	if previous := r.Resource.GetAnnotations()[v1alpha1.AnnotationRemoval]; previous != "" {
 		restore = operation{"op": "replace", "path": path, "value": previous}

@@ -2,6 +2,7 @@ package inputs
 
 import (
 	"encoding/json"
+	"encoding/json/jsontext"
 	"maps"
 	"net/url"
 	"slices"
@@ -101,19 +102,15 @@ func (x index) find(location string) (at indexed, keyword []string, ok bool) {
 	return indexed{}, nil, false
 }
 
-// tokens splits and unescapes a JSON pointer.
-func tokens(location string) []string {
-	if location == "" {
-		return nil
-	}
-	out := strings.Split(location[1:], "/")
-	for i, t := range out {
-		if plain, err := url.PathUnescape(t); err == nil {
-			t = plain
+// tokens splits one of the validator's locations, which is a JSON pointer whose tokens are also percent-encoded.
+func tokens(location string) (all []string) {
+	for token := range jsontext.Pointer(location).Tokens() {
+		if plain, err := url.PathUnescape(token); err == nil {
+			token = plain
 		}
-		out[i] = strings.ReplaceAll(strings.ReplaceAll(t, "~1", "/"), "~0", "~")
+		all = append(all, token)
 	}
-	return out
+	return all
 }
 
 // reader converts validation errors to problems.

@@ -1,6 +1,7 @@
 package inputs
 
 import (
+	"encoding/json/jsontext"
 	"slices"
 	"strconv"
 	"strings"
@@ -330,5 +331,6 @@ func (g *graph) markSecrets() {
 
 // escape escapes a key for a JSON pointer.
 func escape(key string) string {
-	return strings.ReplaceAll(strings.ReplaceAll(key, "~", "~0"), "/", "~1")
+	pointer := jsontext.Pointer("").AppendToken(key)
+	return strings.TrimPrefix(string(pointer), "/")
 }
