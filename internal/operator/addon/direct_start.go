@@ -54,10 +54,8 @@ func (r *reconciler) applyAndResume(
 // once, so the new pods would have no progress deadline, and a crash at their start would count as an outage.
 func (r *reconciler) pauseUntilStart(ctx context.Context, a *v1alpha1.ZaentrumAddon, p *engine.Previewed) error {
 	return r.editDeployments(ctx, a, func(d *appsv1.Deployment) bool {
-		startsWithApply := slices.ContainsFunc(p.Desired, func(o manifest.Object) bool {
-			_, hasReplicas, _ := unstructured.NestedFieldNoCopy(o.Unstructured().Object, "spec", "replicas")
-			return o.ID().Kind == "Deployment" && o.ID().Name == d.Name && hasReplicas
-		})
+		desired, _ := p.Desired.Find(manifest.ID{APIVersion: "apps/v1", Kind: "Deployment", Name: d.Name})
+		_, startsWithApply, _ := unstructured.NestedFieldNoCopy(desired.Tree, "spec", "replicas")
 		if !isStopped(a, d) || d.Spec.Paused || startsWithApply {
 			return false
 		}
