@@ -70,7 +70,7 @@ func (h *harness) pushFakeServers() {
 	image, err := images.Image{}.WithFile("/usr/bin/clickhouse", binary)
 	h.must(err)
 	image.Config.Entrypoint = []string{"/usr/bin/clickhouse"}
-	for _, name := range []string{"clickhouse/clickhouse-server:26.3", "clickhouse/clickhouse-keeper:26.3", "berriai/litellm:v1.108.18"} {
+	for _, name := range []string{"clickhouse/clickhouse-server:26.8", "clickhouse/clickhouse-keeper:26.8", "berriai/litellm:v1.108.18"} {
 		_, err = h.PushImage(h.ctx, name, image)
 		h.must(err)
 	}
@@ -121,7 +121,7 @@ func (h *harness) checkClickHouseOperator() {
 	const server, keeper, secret = "events-clickhouse-0-0-0", "events-keeper-0-0", "secret/events-clickhouse"
 	h.run(0, "service create clickhouse/events --yes --wait --timeout 8m")
 	h.checkFields(map[string]string{
-		"clickhouseinstances/events .status.datastore.version":                           "26.3",
+		"clickhouseinstances/events .status.datastore.version":                           "26.8",
 		`clickhouseinstances/events .status.conditions[?(@.type=="Connected")].status`:   "True",
 		`clickhouseclusters/events .status.conditions[?(@.type=="SchemaInSync")].status`: "True",
 		"pod/" + server + " .metadata.labels.app":                                        "events-clickhouse",
@@ -130,7 +130,7 @@ func (h *harness) checkClickHouseOperator() {
 		"pvc/clickhouse-storage-volume-" + server + " .metadata.labels.app":              "events-clickhouse",
 		"pvc/clickhouse-storage-volume-" + keeper + " .metadata.labels.app":              "events-keeper",
 		secret + " .metadata.ownerReferences[*].kind":                                    "ClickHouseCluster",
-		"jobs .items[*].spec.template.spec.containers[0].resources.limits.memory":        "1Gi",
+		"jobs .items[*].spec.template.spec.containers[0].resources.limits.memory":        "256Mi",
 	})
 
 	// A drain can evict both pods.

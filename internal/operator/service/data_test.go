@@ -162,10 +162,21 @@ var dataTests = map[string]func(*fixture){
 	"data/ClickHouse keeps its version": func(f *fixture) {
 		const ref, tag = "clickhouse/olap", "spec.containerTemplate.image.tag"
 		f.provision(ref, "")
-		f.equal("Keeper's tag", "26.3", f.field("KeeperCluster/olap", tag))
+		f.equal("Keeper's tag", "26.8", f.field("KeeperCluster/olap", tag))
 		f.patch("ClickHouseCluster/olap", `spec: {containerTemplate: {image: {tag: "24.3"}}}`)
 		f.update(ref, "managed: {instances: 2}", "Ready")
 		f.equal("tag", "24.3", f.field("ClickHouseCluster/olap", tag))
+	},
+	"data/a recreated ClickHouse runs its previous version": func(f *fixture) {
+		const ref, tag = "clickhouse/olap", "spec.containerTemplate.image.tag"
+		f.provision(ref, "managed: {version: '26.3'}")
+		f.update(ref, "managed: {version: null}", "Ready")
+		f.delete("KeeperCluster/olap")
+		f.waitField("KeeperCluster/olap", tag, "26.3")
+		f.delete("ClickHouseCluster/olap")
+		f.wait(ref, "DatastoreLost")
+		f.acceptLoss(ref, "DatastoreLost")
+		f.equal("tag", "26.3", f.field("ClickHouseCluster/olap", tag))
 	},
 }
 

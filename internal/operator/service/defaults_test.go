@@ -130,14 +130,14 @@ var defaultsTests = map[string]func(*fixture){
 	"defaults/clickhouse limits its logs and pins both images": func(f *fixture) {
 		const ref = "clickhouse/olap"
 		f.provision(ref, "")
-		f.equal("version", "26.3", f.service(ref).Status.Datastore.Version)
+		f.equal("version", "26.8", f.service(ref).Status.Datastore.Version)
 		for _, table := range []string{"query_log", "part_log", "text_log"} {
 			f.equal(table+" TTL", "event_date + INTERVAL 7 DAY DELETE", f.field("ClickHouseCluster/olap", "spec.settings.extraConfig."+table+".ttl"))
 		}
-		f.update(ref, "managed: {version: '26.8'}", "Ready")
+		f.update(ref, "managed: {version: '26.11'}", "Ready")
 		f.update(ref, "managed: {version: null}", "Ready")
 		for _, o := range []string{"ClickHouseCluster/olap", "KeeperCluster/olap"} {
-			f.equal(o+" tag", "26.8", f.field(o, "spec.containerTemplate.image.tag"))
+			f.equal(o+" tag", "26.11", f.field(o, "spec.containerTemplate.image.tag"))
 			f.equal(o+" log size", "10M", f.field(o, "spec.settings.logger.size"))
 			f.equal(o+" log count", 5, f.field(o, "spec.settings.logger.count"))
 		}

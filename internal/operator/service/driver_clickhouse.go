@@ -19,7 +19,10 @@ import (
 
 // clickHouseVersion is the long-term release that new services run. The operator's default is latest, with which any
 // restart, such as one caused by an operator upgrade, could change the engine.
-const clickHouseVersion = "26.3"
+const clickHouseVersion = "26.8"
+
+// previousClickHouseVersion is the newest long-term release that operators before 0.0.9 support.
+const previousClickHouseVersion = "26.3"
 
 // clickHouseUser is the user of the official images.
 const clickHouseUser = 101
@@ -114,11 +117,23 @@ func clickHouseImage(in input) tree {
 	case overridden, in.legacy:
 		return nil
 	case in.live == nil:
-		tag = clickHouseVersion
+		tag = initialClickHouseVersion(in)
 	case tag == "":
 		return nil
 	}
 	return tree{"containerTemplate": tree{"image": tree{"tag": tag}}}
+}
+
+// initialClickHouseVersion returns the version for a resource that does not exist. A recreated one finds its volumes
+// again, so it gets the version that the service last ran.
+func initialClickHouseVersion(in input) string {
+	if in.running != "" && in.running != serviceplan.VersionLatest {
+		return in.running
+	}
+	if serviceplan.Older(in.operator, "0.0.9", 3) {
+		return previousClickHouseVersion
+	}
+	return clickHouseVersion
 }
 
 func connectClickHouse(ctx context.Context, r reader, d *datastore) (c connection.Connection, err error) {

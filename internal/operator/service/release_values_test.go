@@ -82,6 +82,28 @@ func TestClickHouseSpec_SetsMemoryOnlyWhereNeeded(t *testing.T) {
 	}
 }
 
+func TestClickHouseSpec_SelectsVersion(t *testing.T) {
+	live := upstream.New("ClickHouseCluster", "events", nil)
+	deployed := tree{"containerTemplate": tree{"image": tree{"tag": "26.3"}}}
+	for name, tc := range map[string]struct {
+		in   input
+		want string
+	}{
+		"new":                          {input{operator: "0.0.10"}, "26.8"},
+		"new, unknown operator":        {input{}, "26.8"},
+		"new, held operator":           {input{operator: "0.0.7"}, "26.3"},
+		"existing, upgraded operator":  {input{operator: "0.0.10", live: live, deployed: deployed}, "26.3"},
+		"recreated":                    {input{operator: "0.0.10", running: "26.3"}, "26.3"},
+		"recreated, previously latest": {input{operator: "0.0.10", running: "latest"}, "26.8"},
+	} {
+		for _, kind := range []string{"ClickHouseCluster", "KeeperCluster"} {
+			if got := upstream.StringAt(clickHouseSpec(tc.in, kind), "containerTemplate.image.tag"); got != tc.want {
+				t.Errorf("%s: %s has the tag %q, want %q", name, kind, got, tc.want)
+			}
+		}
+	}
+}
+
 func TestImageVersion(t *testing.T) {
 	for image, want := range map[string]string{
 		"mirror:5000/postgresql:18.7-system-trixie@sha256:0a": "18.7", "redis:v7.0.15": "7.0.15", "mirror:5000/redis": "", "redis@sha256:0a": "", "redis:latest": "",

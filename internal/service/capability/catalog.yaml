@@ -22,7 +22,7 @@ capabilities:
     release: {name: cert-manager, namespace: cert-manager}
     chart:
       ref: oci://quay.io/jetstack/charts/cert-manager
-      version: v1.21.3
+      version: v1.21.4
     values:
       crds: {enabled: true}
     initialValues: # GKE Autopilot forbids writes to the default, kube-system
@@ -95,10 +95,13 @@ capabilities:
     chart:
       ref: oci://ghcr.io/clickhouse/clickhouse-operator-helm
       name: clickhouse-operator-helm
-      version: 0.0.7 # the newest whose source was read and tested
-    upgradeFrom: 0.0.7 # an upgrade from 0.0.2 restarts every server, and one with the tag latest would change its version
+      version: 0.0.10
+    upgradeFrom: 0.0.10 # an upgrade from 0.0.7 restarts every server, and one with the tag latest would change its version
     values:
-      manager: {args: [--leader-elect, --disable-version-update-checks]}
+      manager:
+        args: [--leader-elect, --disable-version-update-checks]
+        # The filtered cache hides the StatefulSets and Services that operators before 0.0.9 created without its label.
+        envOverrides: {ENABLE_FILTERED_CACHE: "false"}
     identity:
       labels: [{app.kubernetes.io/name: clickhouse-operator, control-plane: controller-manager}]
       images: [ghcr.io/clickhouse/clickhouse-operator]
@@ -161,8 +164,8 @@ capabilities:
     release: {name: external-secrets, namespace: external-secrets}
     chart:
       repo: https://charts.external-secrets.io
-      version: 2.9.0
-      digest: sha256:da2d5c126a103b4c1b16a9dc1c168c4332a3687144e88ac070e594f81a0b6578
+      version: 3.0.0
+      digest: sha256:94fd12937d82a2c26b809b1bf4b1d1425f89ee10d9e9ff420d45891f3cbed56a
     values:
       leaderElect: true
     identity:

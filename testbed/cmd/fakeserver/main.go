@@ -15,7 +15,7 @@ import (
 	"strings"
 )
 
-const version = "26.3.1.1"
+const version = "26.8.1.1"
 
 func main() {
 	if slices.Contains(os.Args, "local") { // the operator's version probe
@@ -78,7 +78,7 @@ func answerClickHouse(request string) (response []byte, keepOpen bool) {
 	var row []string
 	switch {
 	case request[0] == packetHello:
-		hello := append(appendString([]byte{packetHello}, "fake"), 26, 3)
+		hello := append(appendString([]byte{packetHello}, "fake"), 26, 8)
 		return appendString(binary.AppendUvarint(hello, revision), "UTC"), true
 	case request[0] == packetPing:
 		return []byte{packetPing}, true
