@@ -10,4 +10,4 @@ import "embed"
 var Charts embed.FS
 
 // PinnedOn is the date on which the pinned images were last compared with their newest releases.
-const PinnedOn = "2026-12-29"
+const PinnedOn = "2027-01-08"

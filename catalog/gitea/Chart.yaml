@@ -1,8 +1,8 @@
 apiVersion: v2
 name: gitea
 description: Git repositories, issues and code review
-version: 2.0.1
-appVersion: "28.4.0"
+version: 2.0.2
+appVersion: "28.5.0"
 home: https://about.gitea.com
 annotations:
   zaentrum.io/addon: "true"
@@ -19,6 +19,7 @@ annotations:
   zaentrum.io/passwords: "true"
   zaentrum.io/client-help: Open Gitea once, which creates your account. Then clone a repository's HTTPS address, and enter these details when Git asks.
   artifacthub.io/changes: |
+    - {kind: security, description: "Gitea 28.5 fixes crashes that markup could cause, access to Terraform state, and checks of second factors and disabled accounts"}
     - {kind: security, description: "In Gitea 1.25, any user could run commands on the server"}
     - {kind: changed, description: "When it is upgraded from 1.25, Gitea migrates its database. A rollback cannot undo that, so take a backup first"}
     - {kind: changed, description: "Public repositories need a sign-in, unless you set anonymousAccess=true"}

@@ -4,4 +4,4 @@ memory: 1Gi
 anonymousAccess: false
 image:
   repository: docker.io/gitea/gitea
-  tag: "28.4.0-rootless"
+  tag: "28.5.0-rootless"

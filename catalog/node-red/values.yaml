@@ -3,4 +3,4 @@ storage:
 memory: 512Mi
 image:
   repository: docker.io/nodered/node-red
-  tag: "5.0.7"
+  tag: "5.0.12"

@@ -72,7 +72,7 @@ func TestOutput_FirstPlanFitsTheScreen(t *testing.T) {
 	t.Log(plan)
 	s.checkRows(plan, 22, "(application ", h.AppURL("miniflux"), "any signed-in user", "/fever", "1 GiB", "cloudnative-pg", "miniflux/miniflux:", "admin.password",
 		"backups are off")
-	h.checkOutput(h.zae(1, "addon", "add", "oci://zae.alt/builtin/gitea", "--version", "28.4.0", "--dry-run"), "--set image.tag=")
+	h.checkOutput(h.zae(1, "addon", "add", "oci://zae.alt/builtin/gitea", "--version", "28.5.0", "--dry-run"), "--set image.tag=")
 	details := s.screen(add + " --details")
 	for _, wiring := range []string{"NetworkPolicy", "/oauth2/oidc/callback", "zaentrum.oidc.clientSecret"} {
 		if strings.Contains(plan, wiring) || !strings.Contains(details, wiring) {

@@ -23,7 +23,7 @@ import (
 
 // NodeRED follows .docker/Dockerfile.alpine in node-red/node-red-docker.
 func NodeRED(ctx context.Context, progress io.Writer) (Image, string, error) {
-	const version = "5.0.7"
+	const version = "5.0.12"
 	node, app, err := npmPackage(ctx, progress, "node-red", version)
 	if err != nil {
 		return Image{}, "", err

@@ -29,8 +29,9 @@ func datastoreOutdated(_ *Input, service *servicesv1.Service) *finding {
 
 // patchedCharts has the oldest version without a serious flaw, for each built-in chart that had one.
 var patchedCharts = map[string]string{
-	chart.BuiltinRepository + "/gitea":  "2.0.0",
-	chart.BuiltinRepository + "/webdav": "2.0.0",
+	chart.BuiltinRepository + "/gitea":    "2.0.2",
+	chart.BuiltinRepository + "/node-red": "1.1.2",
+	chart.BuiltinRepository + "/webdav":   "2.0.0",
 }
 
 func chartOutdated(_ *Input, addon *v1alpha1.ZaentrumAddon) *finding {
