@@ -206,6 +206,8 @@ func TestLogs_Selection(t *testing.T) {
 
 	b.expectLogs("", "example web/app one", "migrate job/sql two", "example web/app three", "web/proxy has not started (ImagePullBackOff)")
 	b.expectLogs("workload=migrate", "migrate job/sql two")
+	b.expectLogs("pod=job", "migrate job/sql two")
+	b.expectLogs("workload=example&pod=gone", "addon example has no pod gone; a pod's log is deleted with it")
 	b.expectLogs("previous=true", "there are no previous logs, because no container has restarted")
 	b.expectLogs("failing=true")
 	for query, want := range map[string]string{
@@ -219,7 +221,7 @@ func TestLogs_Selection(t *testing.T) {
 			t.Errorf("logs?%s asked the kubelet for %s, want %s", query, got, want)
 		}
 	}
-	for _, query := range []string{"tail=-1", "tail=10001", "since=-1m", "since=today", "previous=yes", "pod=web"} {
+	for _, query := range []string{"tail=-1", "tail=10001", "since=-1m", "since=today", "previous=yes", "node=web"} {
 		b.expectProblem(b.do("GET", chartPath("example")+"/logs?"+query, nil), 400, "malformed")
 	}
 	for query, hint := range map[string]string{"workload=web": "components and Jobs: example, migrate", "workload=example&container=sql": "containers: app, proxy"} {
@@ -264,6 +266,7 @@ func TestLogs_OnlyControlledPods(t *testing.T) {
 		kubelet.set(name+"/app", logLine(1, "hello"))
 	}
 	b.expectLogs("", "example own/app hello")
+	b.expectLogs("pod=label-only", "addon example has no pod label-only; a pod's log is deleted with it")
 	var pods apitype.Pods
 	b.expect("GET", chartPath("example")+"/pods", nil, 200, &pods)
 	if diff := cmp.Diff([]apitype.Pod{{Name: "own", Workload: "example", Containers: []string{"app"}}}, pods.Pods); diff != "" {

@@ -351,9 +351,17 @@ export class Visitor {
       .filter({ has: this.page.getByRole('link', { name, exact: true }) })
   }
 
-  /** Finds a component's row on an addon's page. */
+  /** Finds a component's node on an addon's page. */
   component(name: string): Locator {
-    return this.page.locator('.progress > li').filter({ has: this.page.getByText(name, { exact: true }) })
+    return this.page
+      .getByRole('list', { name: 'Workloads' })
+      .locator('> li')
+      .filter({ has: this.page.getByText(name, { exact: true }) })
+  }
+
+  /** Finds the tiles of a component's old or new pods during a rollout. */
+  pods(component: string, rollout: 'Old' | 'New'): Locator {
+    return this.component(component).getByRole('listitem').filter({ hasText: `${rollout} pod` })
   }
 
   /** Waits for a button to be enabled. Disabled buttons use aria-disabled. */

@@ -372,7 +372,7 @@ function Page({ availability }: { availability: Availability | undefined }) {
     case 'setup':
       return <SetupPage key={route.name} name={route.name} />
     case 'logs':
-      return <LogsPage name={route.name} workload={route.workload} />
+      return <LogsPage name={route.name} workload={route.workload} pod={route.pod} />
     case 'services':
       return <ServiceListPage />
     case 'service':

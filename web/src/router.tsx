@@ -23,7 +23,7 @@ export type Route =
   | { page: 'add' }
   | { page: 'addon' | 'plan' | 'upgrade' | 'remove' | 'setup' | 'backups'; name: string }
   | { page: 'values'; name: string; section?: 'access' }
-  | { page: 'logs'; name: string; workload?: string }
+  | { page: 'logs'; name: string; workload?: string; pod?: string | undefined }
   | { page: 'create-service'; id?: string }
   | { page: 'services' | 'templates' | 'people' | 'audit' | 'kept' | 'addon-backups' }
   | { page: 'service' | 'edit-service'; kind: string; name: string }
@@ -71,8 +71,8 @@ export function routeOf(address: string): Route {
     return { page: 'not-found' }
   }
   const [first, second, third, ...more] = segments
-  if (first === 'addon' && second !== undefined && third === 'logs' && more.length < 2)
-    return { page: 'logs', name: second, workload: more[0] ?? '' }
+  if (first === 'addon' && second !== undefined && third === 'logs' && more.length < 3)
+    return { page: 'logs', name: second, workload: more[0] ?? '', pod: more[1] }
   if (first === 'services' && second !== undefined && third !== undefined && more.join('/') === 'edit')
     return { page: 'edit-service', kind: second, name: third }
   if (more.length > 0) return { page: 'not-found' }
@@ -109,8 +109,10 @@ export function pathOf(route: Route): string {
       return `${base}/addon/${encodeURIComponent(route.name)}/${route.page}`
     case 'values':
       return `${base}/addon/${encodeURIComponent(route.name)}/values${route.section ? `#${route.section}` : ''}`
-    case 'logs':
-      return `${base}/addon/${encodeURIComponent(route.name)}/logs${route.workload ? `/${encodeURIComponent(route.workload)}` : ''}`
+    case 'logs': {
+      const source = route.workload ? [route.workload, route.pod ?? ''].filter(Boolean) : []
+      return `${base}/addon/${[route.name, 'logs', ...source].map(encodeURIComponent).join('/')}`
+    }
     case 'service':
       return `${base}/services/${encodeURIComponent(route.kind)}/${encodeURIComponent(route.name)}`
     case 'create-service':

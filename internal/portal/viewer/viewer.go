@@ -16,6 +16,7 @@ var operations = []string{
 	"getAvailability", "listAudit", "listProblems",
 	"searchCatalog", "getCatalogChart", "listUpdates",
 	"listAddons", "watchAddons", "getAddonChart", "watchAddonChart", "getAddonHistory", "getChartVersions", "getAddonEventLog",
+	"getAddonTopology",
 	"listServices", "getService", "listBackups", "listCapabilities", "getCapability",
 	"listTemplateInstances", "getTemplateInstance",
 }

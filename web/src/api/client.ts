@@ -48,6 +48,7 @@ import type {
   SignIns,
   Silence,
   SilenceRequest,
+  Topology,
   TemplateInstance,
   TemplateInstances,
   Tiles,
@@ -162,6 +163,7 @@ export class Api {
   eventLog = (name: string, signal?: AbortSignal) => this.read<EventLog>(`${charts(name)}/event-log`, signal)
   logs = (name: string, query: string, signal?: AbortSignal) => this.read<Logs>(`${charts(name)}/logs?${query}`, signal)
   pods = (name: string, signal?: AbortSignal) => this.read<Pods>(`${charts(name)}/pods`, signal)
+  topology = (name: string, signal?: AbortSignal) => this.read<Topology>(`${charts(name)}/topology`, signal)
   history = (name: string, signal?: AbortSignal) => this.read<History>(`${charts(name)}/history`, signal)
   versions = (name: string, signal?: AbortSignal) => this.read<ChartVersions>(`${charts(name)}/versions`, signal)
   valuesSecrets = (name: string, signal?: AbortSignal) =>

@@ -14,7 +14,6 @@ import { capitalize, sanitize, sentence } from '../ui/text'
 import { ActionMenu } from './action-menu'
 import { AddonActions } from './addon-actions'
 import { Events } from './addon-events'
-import { Progress } from './addon-progress'
 import { RegisterDialog } from './address'
 import { UpdatesCard } from './auto-update'
 import { BackupsCard } from './backups/card'
@@ -28,11 +27,11 @@ import {
   ManagedNotice,
   backToList,
 } from './common'
-import { AddressLink, OpenLink } from './open-link'
+import { OpenLink } from './open-link'
 import { PendingNotice, PendingPruneNotice, ProtectedClaimsNotice, SuspendedNotice } from './pending'
 import { ProblemList, ProblemsUnknown } from './problems'
 import { AtomicNotice, Revisions } from './revisions'
-import { Consumers } from './services/common'
+import { TopologyCard } from './topology/card'
 import { UsageCard } from './usage'
 
 /** Shows an addon's install progress and live status. */
@@ -94,7 +93,7 @@ export default function AddonPage({ name }: { name: string }) {
           {problemsOmitClaims ? <ProtectedClaimsNotice doc={doc} /> : null}
           <div className="columns">
             <div className="stack wide">
-              <Progress doc={doc} problems={problems} />
+              <TopologyCard doc={doc} problems={problems} />
               <Revisions doc={doc} />
               <Events doc={doc} />
             </div>
@@ -108,7 +107,7 @@ export default function AddonPage({ name }: { name: string }) {
         </>
       ) : error ? null : (
         <div className="columns">
-          <Card title="Progress">
+          <Card title="Overview">
             <Skeleton label={`Loading ${name}`} lines={6} />
           </Card>
           <Card title="About">
@@ -268,14 +267,11 @@ function Details({ doc }: { doc: AddonChart }) {
         Change access
       </Link>
     ) : undefined
-  const services = [...new Set(Object.values(doc.secretRefs).flatMap((ref) => boundService(ref) ?? []))]
   const secrets = doc.secretKeys.filter((path) => !boundService(getOwn(doc.secretRefs, path)))
   const desired = doc.desiredVersion || doc.chart.version
   const facts = {
     Name: doc.name,
-    Address: doc.url && <AddressLink url={doc.url} />,
     ...routeFacts(doc.deployedRoute ?? (doc.lastAppliedChart ? { mode: 'Shared' } : undefined)),
-    Services: services.length > 0 && <Consumers ids={services} />,
     Chart: <code>{describeReference(doc.chart.ref)}</code>,
     Deployed: <Deployed doc={doc} />,
     Desired: desired !== (doc.deployedVersion || doc.lastAppliedChart?.version) && desired,

@@ -207,13 +207,17 @@ describe('the route of an installed addon', () => {
     const secrets = { secretKeys: ['database.url'], secretRefs: { 'database.url': binding } }
     server.put('feeds', { route: { mode: 'Shared' }, deployedRoute: route, url, ...secrets })
     server.problems = [healthProblem('addon', 'feeds', { detail: 'the cluster does not enforce NetworkPolicies' })]
+    const services = [{ kind: 'postgres', name: 'feeds', state: 'Ready' }]
+    server.always('GET /addon-charts/feeds/topology', () => json({ workloads: [], volumes: [], services }))
     visit(server, { page: 'addon', name: 'feeds' })
     const open = await screen.findByRole('link', { name: 'Open' })
     expect(open.getAttribute('href')).toBe('/portal/settings/addons/open/feeds?to=%2F')
     expect(open.previousElementSibling).toBeNull()
     const about = within(screen.getByRole('region', { name: 'About' }))
-    for (const text of [url, 'Users with the role readers', 'monitoring']) expect(about.getByText(text)).toBeTruthy()
-    expect(about.getByRole('link', { name: 'postgres/feeds' }).getAttribute('href')).toMatch(
+    for (const text of ['Users with the role readers', 'monitoring']) expect(about.getByText(text)).toBeTruthy()
+    const overview = within(screen.getByRole('region', { name: 'Overview' }))
+    expect(overview.getByText(url)).toBeTruthy()
+    expect((await overview.findByRole('link', { name: 'postgres/feeds' })).getAttribute('href')).toMatch(
       /\/services\/postgres\/feeds$/,
     )
     expect(await screen.findByText('The cluster does not enforce NetworkPolicies')).toBeTruthy()

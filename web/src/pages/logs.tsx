@@ -8,8 +8,14 @@ import { Button, Checkbox, Notice, Select, Skeleton, TextInput, count } from '..
 import { ErrorNotice, PageHeader } from './common'
 import './logs.css'
 
-/** Shows the logs of an addon, or of one of its components or Jobs. */
-export default function LogsPage({ name, workload = '' }: { name: string; workload?: string | undefined }) {
+interface Props {
+  name: string
+  workload?: string | undefined
+  pod?: string | undefined
+}
+
+/** Shows the logs of an addon, of one of its components or Jobs, or of one of their pods. */
+export default function LogsPage({ name, workload = '', pod = '' }: Props) {
   const { api } = useServices()
   const { go } = useRouter()
   const [container, setContainer] = useState('')
@@ -20,6 +26,7 @@ export default function LogsPage({ name, workload = '' }: { name: string; worklo
 
   const query = Object.entries({
     workload,
+    pod,
     container,
     since,
     tail,
@@ -32,10 +39,9 @@ export default function LogsPage({ name, workload = '' }: { name: string; worklo
   const pods = useFetch(useCallback((signal: AbortSignal) => api.pods(name, signal), [api, name]))
   const allPods = pods.doc?.pods ?? []
   const workloads = choices(workload, ...allPods.map((p) => p.workload))
-  const containers = choices(
-    container,
-    ...allPods.filter((p) => workload === '' || p.workload === workload).flatMap((p) => p.containers),
-  )
+  const workloadPods = allPods.filter((p) => workload === '' || p.workload === workload)
+  const containers = choices(container, ...workloadPods.flatMap((p) => p.containers))
+  const source = pod || workload || name
 
   const refresh = () => {
     reload()
@@ -44,7 +50,7 @@ export default function LogsPage({ name, workload = '' }: { name: string; worklo
   return (
     <>
       <PageHeader
-        title={`Logs of ${workload || name}`}
+        title={`Logs of ${source}`}
         pageKey={`logs/${name}`}
         back={{ to: { page: 'addon', name }, text: name }}
         sub="Logs are not redacted, and reading them is audited."
@@ -54,7 +60,7 @@ export default function LogsPage({ name, workload = '' }: { name: string; worklo
         </Button>
         <Button
           disabledReason={shown?.length ? undefined : 'No lines are shown'}
-          onClick={() => download(`${workload || name}.log`, shown ?? [])}
+          onClick={() => download(`${source}.log`, shown ?? [])}
         >
           Download
         </Button>
@@ -68,6 +74,16 @@ export default function LogsPage({ name, workload = '' }: { name: string; worklo
           <option value="">All</option>
           {workloads}
         </Select>
+        {workload ? (
+          <Select
+            label="Pod"
+            value={pod}
+            onChange={(e) => go({ page: 'logs', name, workload, pod: e.target.value }, { replace: true })}
+          >
+            <option value="">All</option>
+            {choices(pod, ...workloadPods.map((p) => p.name))}
+          </Select>
+        ) : null}
         <Select label="Container" value={container} onChange={(e) => setContainer(e.target.value)}>
           <option value="">All</option>
           {containers}

@@ -251,6 +251,8 @@ export class FakeServer {
         return json(doc, { ETag: `"${doc.generation}-${JSON.stringify(doc.plan ?? {}).length}"` })
       case 'GET event-log':
         return json({ name, events: [] })
+      case 'GET topology':
+        return json({ name, workloads: [], volumes: [], services: [] })
       case 'GET history':
         return json({ name, installs: [] })
       case 'GET versions':

@@ -30,6 +30,8 @@ type finder struct {
 	uid     types.UID
 	// workloads maps the controllers of the pods seen last to their workload, or to "" if they are not the addon's.
 	workloads map[types.UID]string
+	// replicaSets are those that were listed together with workloads.
+	replicaSets []metav1.PartialObjectMetadata
 }
 
 func (s *Service) newFinder(addon string) *finder { return &finder{service: s, name: addon} }
@@ -47,12 +49,21 @@ func (f *finder) find(ctx context.Context) (*v1alpha1.ZaentrumAddon, []pod, erro
 		return nil, nil, httpx.AddonNotFound(f.name)
 	}
 
-	var list corev1.PodList
-	if err := f.list(ctx, &list); err != nil {
+	pods, err := f.podsOf(ctx, addon)
+	if err != nil {
 		return nil, nil, err
 	}
+	return addon, pods, nil
+}
+
+// podsOf returns the addon's pods, newest first.
+func (f *finder) podsOf(ctx context.Context, addon *v1alpha1.ZaentrumAddon) ([]pod, error) {
+	var list corev1.PodList
+	if err := f.list(ctx, &list); err != nil {
+		return nil, err
+	}
 	if err := f.resolveControllers(ctx, addon, list.Items); err != nil {
-		return nil, nil, err
+		return nil, err
 	}
 
 	// Workloads whose names derive from a secret are redacted in the status, and their pods' names would reveal them.
@@ -68,7 +79,7 @@ func (f *finder) find(ctx context.Context) (*v1alpha1.ZaentrumAddon, []pod, erro
 	slices.SortFunc(pods, func(a, b pod) int {
 		return cmp.Or(b.CreationTimestamp.Compare(a.CreationTimestamp.Time), cmp.Compare(a.Name, b.Name))
 	})
-	return addon, pods, nil
+	return pods, nil
 }
 
 // resolveControllers updates f.workloads if a pod has an unknown controller.
@@ -111,6 +122,7 @@ func (f *finder) resolveControllers(ctx context.Context, addon *v1alpha1.Zaentru
 		}
 	}
 
+	f.replicaSets = replicaSets.Items
 	f.workloads = map[types.UID]string{}
 	for i := range pods {
 		uid := controllerUID(&pods[i])

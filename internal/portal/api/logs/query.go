@@ -20,9 +20,9 @@ import (
 
 // query holds the parameters of a request for logs.
 type query struct {
-	workload, container string
-	previous, failing   bool
-	tail                int64
+	workload, pod, container string
+	previous, failing        bool
+	tail                     int64
 	// At most one of these is set.
 	sinceSeconds *int64
 	sinceTime    *metav1.Time
@@ -30,7 +30,7 @@ type query struct {
 
 // parseQuery accepts the parameters that both endpoints share, and the extra ones.
 func parseQuery(r *http.Request, extra ...string) (q query, err error) {
-	if err := httpx.CheckQuery(r, append([]string{"workload", "container", "since", "tail"}, extra...)...); err != nil {
+	if err := httpx.CheckQuery(r, append([]string{"workload", "pod", "container", "since", "tail"}, extra...)...); err != nil {
 		return q, err
 	}
 
@@ -47,6 +47,7 @@ func parseQuery(r *http.Request, extra ...string) (q query, err error) {
 
 	q = query{
 		workload:  values.Get("workload"),
+		pod:       values.Get("pod"),
 		container: values.Get("container"),
 		tail:      apitype.DefaultLogTail,
 		previous:  ptr.Deref(previous, false),
@@ -93,6 +94,9 @@ func (q query) check(a *v1alpha1.ZaentrumAddon, pods []pod) error {
 func (q query) selectContainers(a *v1alpha1.ZaentrumAddon, pods []pod) []container {
 	var out []container
 	for _, p := range pods {
+		if q.pod != "" && q.pod != p.Name {
+			continue
+		}
 		for _, c := range p.containers() {
 			if cmp.Or(q.workload, p.workload) == p.workload && cmp.Or(q.container, c.Name) == c.Name {
 				out = append(out, c)

@@ -1,8 +1,9 @@
-import type { AddonChart, JobRun, ScheduledJob } from '../api/types'
-import { Icon } from '../ui'
-import { sentence } from '../ui/text'
-import { Ago, useNow } from '../ui/time'
-import { WorkloadActions } from './restart'
+import type { AddonChart, JobRun, ScheduledJob, TopologyWorkload } from '../../api/types'
+import { sentence } from '../../ui/text'
+import { Ago, useNow } from '../../ui/time'
+import { WorkloadActions } from '../restart'
+import { Node } from './node'
+import { Pods } from './pods'
 
 const suspensions: Record<string, string> = {
   Backup: 'Suspended for a backup',
@@ -28,7 +29,7 @@ function NextRun({ schedule, now }: { schedule: ScheduledJob; now: number }) {
   )
 }
 
-function LastRun({ run, now }: { run: JobRun | undefined; now: number }) {
+export function LastRun({ run, now }: { run: JobRun | undefined; now: number }) {
   if (!run) return 'No run yet'
   const at = run.finishTime ?? run.startTime
   return (
@@ -38,28 +39,27 @@ function LastRun({ run, now }: { run: JobRun | undefined; now: number }) {
   )
 }
 
+interface Props {
+  doc: AddonChart
+  schedule: ScheduledJob
+  workload: TopologyWorkload | undefined
+}
+
 /** Shows a Job that runs on a schedule, with its last and its next run. */
-export function ScheduleRow({ doc, schedule }: { doc: AddonChart; schedule: ScheduledJob }) {
+export function ScheduleRow({ doc, schedule, workload }: Props) {
   const now = useNow(10_000)
   const { name, lastRun, failedRun } = schedule
   const succeeded = lastRun?.state === 'Complete'
   const reason = lastRun?.reason ?? failedRun?.reason
+  const tone = failedRun ? 'bad' : succeeded ? 'good' : 'neutral'
   return (
-    <li>
-      <span className={failedRun ? 'bad-text' : succeeded ? 'good-text' : 'faint'}>
-        <Icon name={failedRun ? 'bad' : succeeded ? 'good' : 'clock'} />
+    <Node name={`Job ${name}`} state={{ tone, text: <LastRun run={lastRun} now={now} /> }}>
+      <span className="small soft">
+        <code>{schedule.schedule}</code> ({schedule.timeZone}). <NextRun schedule={schedule} now={now} />
       </span>
-      <div className="stack tight">
-        <span>Job {name}</span>
-        <span className="small soft">
-          <code>{schedule.schedule}</code> ({schedule.timeZone}). <NextRun schedule={schedule} now={now} />
-        </span>
-        {reason ? <span className={failedRun ? 'small bad-text' : 'small soft'}>{sentence(reason, name)}</span> : null}
-        <WorkloadActions doc={doc} schedule={schedule} />
-      </div>
-      <span className="small faint">
-        <LastRun run={lastRun} now={now} />
-      </span>
-    </li>
+      {reason ? <span className={failedRun ? 'small bad-text' : 'small soft'}>{sentence(reason, name)}</span> : null}
+      <Pods addon={doc.name} workload={workload} />
+      <WorkloadActions doc={doc} schedule={schedule} />
+    </Node>
   )
 }

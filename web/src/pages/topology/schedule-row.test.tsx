@@ -1,8 +1,8 @@
 import { screen, within } from '@testing-library/react'
 import { describe, expect, it } from 'vitest'
-import type { ScheduledJob } from '../api/types'
-import { FakeServer, json } from '../testing/fake-server'
-import { click, visit } from '../testing/visit'
+import type { ScheduledJob } from '../../api/types'
+import { FakeServer, json } from '../../testing/fake-server'
+import { click, visit } from '../../testing/visit'
 
 const report: ScheduledJob = {
   name: 'report',
@@ -30,7 +30,7 @@ describe('a scheduled Job', () => {
       finishTime: '2026-01-02T00:31:00Z',
     } as const
     const { instance, row } = await show({ ...report, lastRun: failedRun, failedRun })
-    expect(row.textContent).toMatch(/30 1 \* \* \* \(Europe\/Zurich\)\. Next run .*2999.*DeadlineExceeded.*Failed/)
+    expect(row.textContent).toMatch(/Failed.*30 1 \* \* \* \(Europe\/Zurich\)\. Next run .*2999.*DeadlineExceeded/)
 
     await click('Rerun report')
     expect(within(screen.getByRole('dialog')).getByText(/The Job runs now/)).toBeTruthy()
@@ -41,6 +41,6 @@ describe('a scheduled Job', () => {
 
   it('shows why it is suspended, and cannot be rerun during a run', async () => {
     const { row } = await show({ ...report, suspendedFor: 'Backup', lastRun: { name: 'report-1', state: 'Running' } })
-    expect(row.textContent).toMatch(/Suspended for a backup.*The Job has not finished.*Running/)
+    expect(row.textContent).toMatch(/Running.*Suspended for a backup.*The Job has not finished/)
   })
 })

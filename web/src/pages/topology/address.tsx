@@ -1,0 +1,21 @@
+import type { AddonChart } from '../../api/types'
+import { AddressLink } from '../open-link'
+import { Node, type State } from './node'
+
+function stateOf(doc: AddonChart, down: boolean): State {
+  if (doc.registrationError) return { tone: 'bad', text: 'Registration refused' }
+  if (!doc.registered) return { tone: 'neutral', text: doc.phase === 'Ready' ? 'Registering' : 'Waiting for Ready' }
+  if (down) return { tone: 'bad', text: 'Unavailable' }
+  if (doc.certificate?.ready === false) return { tone: 'warn', text: 'No certificate' }
+  return { tone: 'good', text: 'Registered' }
+}
+
+/** Shows where users open an addon. It has no address until it is registered with a tile. */
+export function AddressNode({ doc, down }: { doc: AddonChart; down: boolean }) {
+  const missing = <span className="soft">{doc.registered ? 'No page of its own' : 'No address yet'}</span>
+  return (
+    <Node name={doc.url ? <AddressLink url={doc.url} /> : missing} state={stateOf(doc, down)}>
+      {doc.registrationError ? <span className="small bad-text">{doc.registrationError}</span> : null}
+    </Node>
+  )
+}
