@@ -361,7 +361,9 @@ export class Visitor {
 
   /** Finds the tiles of a component's old or new pods during a rollout. */
   pods(component: string, rollout: 'Old' | 'New'): Locator {
-    return this.component(component).getByRole('listitem').filter({ hasText: `${rollout} pod` })
+    return this.component(component)
+      .getByRole('listitem')
+      .filter({ hasText: `${rollout} pod` })
   }
 
   /** Waits for a button to be enabled. Disabled buttons use aria-disabled. */

@@ -69,7 +69,12 @@ async function expectOldAndNew(v: Visitor, oldPod: string): Promise<string> {
   const newPod = await v.pods(name, 'New').locator('.mono').innerText()
   expect(await podNames()).toEqual(expect.arrayContaining([oldPod, `pod/${newPod}`]))
   expect(`pod/${newPod}`).not.toBe(oldPod)
-  await waitVisible(v.pods(name, 'Old').filter({ hasText: oldPod.replace('pod/', '') }).getByText('Ready', { exact: true }))
+  await waitVisible(
+    v
+      .pods(name, 'Old')
+      .filter({ hasText: oldPod.replace('pod/', '') })
+      .getByText('Ready', { exact: true }),
+  )
   return newPod
 }
 
