@@ -6750,6 +6750,127 @@ components:
       required:
       - tokens
       type: object
+    Topology:
+      description: Topology is the response to GET /api/portal/addon-charts/{name}/topology.
+        It adds to the addon's components and Jobs their pods, and the volumes and
+        services that they use.
+      properties:
+        changing:
+          description: Whether a state is likely to change without a change of the
+            addon's status, so that a client should poll.
+          type: boolean
+        name:
+          type: string
+        podsUnknown:
+          description: Why the server cannot list pods. If set, workloads is empty.
+          type: string
+        services:
+          items:
+            $ref: '#/components/schemas/TopologyService'
+          type: array
+        volumes:
+          items:
+            $ref: '#/components/schemas/TopologyVolume'
+          type: array
+        workloads:
+          description: The components and Jobs that have pods to show.
+          items:
+            $ref: '#/components/schemas/TopologyWorkload'
+          type: array
+      required:
+      - name
+      - workloads
+      - volumes
+      - services
+      type: object
+    TopologyPod:
+      description: TopologyPod is the state of a pod.
+      properties:
+        cause:
+          description: Explains the state. It names containers, images and objects
+            only if the addon's status reports the same cause.
+          type: string
+        createdAt:
+          format: date-time
+          type: string
+        name:
+          type: string
+        restarts:
+          description: How often its containers have restarted.
+          type: integer
+        rollout:
+          description: 'New or Old: whether the pod has the Deployment''s current
+            template. Set only while the Deployment has old pods.'
+          type: string
+        state:
+          description: Starting, NotReady, Ready, Running, Failing, Failed or Terminating.
+            Only a Job's pod is Running.
+          type: string
+      required:
+      - name
+      - state
+      - createdAt
+      type: object
+    TopologyService:
+      description: TopologyService is the state of a bound service.
+      properties:
+        engine:
+          description: The product and, if known, its version.
+          type: string
+        kind:
+          type: string
+        name:
+          type: string
+        state:
+          description: The state in the service's summary, Missing, or Unknown if
+            it cannot be read.
+          type: string
+      required:
+      - kind
+      - name
+      - state
+      type: object
+    TopologyVolume:
+      description: TopologyVolume is the state of a PVC, as far as the addon's status
+        and pods show it.
+      properties:
+        name:
+          type: string
+        state:
+          description: InUse, Waiting (no pod that mounts it has started), Unused,
+            Kept, PendingDeletion, or Deployed if the pods are unknown.
+          type: string
+        usedBy:
+          description: The components and Jobs whose pods mount it.
+          items:
+            type: string
+          type: array
+      required:
+      - name
+      - state
+      type: object
+    TopologyWorkload:
+      description: TopologyWorkload holds the pods of a component, or those of a Job's
+        runs that have not completed.
+      properties:
+        kind:
+          description: Deployment or Job.
+          type: string
+        name:
+          type: string
+        pods:
+          description: 'At most 12 pods: failing ones first, then the newest.'
+          items:
+            $ref: '#/components/schemas/TopologyPod'
+          type: array
+        podsOmitted:
+          description: The number of further pods.
+          type: integer
+      required:
+      - kind
+      - name
+      - pods
+      type: object
     UndeclaredFields:
       description: UndeclaredFields are the fields of one object in a stored spec
         that the applied file did not set, or that another field manager owns too.
@@ -13066,6 +13187,11 @@ paths:
         name: workload
         schema:
           type: string
+      - description: Only read this pod.
+        in: query
+        name: pod
+        schema:
+          type: string
       - description: Only read containers with this name.
         in: query
         name: container
@@ -13237,6 +13363,11 @@ paths:
       - description: Only read this component or Job.
         in: query
         name: workload
+        schema:
+          type: string
+      - description: Only read this pod.
+        in: query
+        name: pod
         schema:
           type: string
       - description: Only read containers with this name.
@@ -14821,6 +14952,125 @@ paths:
       security:
       - bearer: []
       summary: Stop applying changes and correcting drift, leaving the workloads running.
+      x-access: an admin's token
+  /api/portal/addon-charts/{name}/topology:
+    get:
+      description: If the server cannot list pods, the response has the rest. For
+        an API token that is limited to some addons, the services' states are Unknown.
+      operationId: getAddonTopology
+      parameters:
+      - description: The resource's name.
+        in: path
+        name: name
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Topology'
+          description: OK.
+        "401":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - no-bearer
+                  status:
+                    const: 401
+          description: 'no-bearer: missing or invalid token'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "403":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - forbidden
+                  status:
+                    const: 403
+          description: 'forbidden: not allowed'
+          headers:
+            WWW-Authenticate:
+              description: The authentication challenge (RFC 6750).
+              schema:
+                type: string
+        "404":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - not-found
+                  status:
+                    const: 404
+          description: 'not-found: not found'
+        "500":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - internal
+                  status:
+                    const: 500
+          description: 'internal: internal error'
+        "502":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - cluster-failed
+                  status:
+                    const: 502
+          description: 'cluster-failed: cluster failed'
+        "503":
+          content:
+            application/problem+json:
+              schema:
+                allOf:
+                - $ref: '#/components/schemas/Problem'
+                properties:
+                  code:
+                    enum:
+                    - database-failed
+                    - sign-in-unavailable
+                    - unavailable
+                  status:
+                    const: 503
+          description: 'database-failed: database failed; sign-in-unavailable: sign-in
+            not available; unavailable: not available'
+          headers:
+            Retry-After:
+              description: Seconds to wait before retrying.
+              schema:
+                type: string
+      security:
+      - bearer: []
+      summary: Get the states of an addon's pods, volumes and bound services.
       x-access: an admin's token
   /api/portal/addon-charts/{name}/values-secrets:
     get:
