@@ -59,8 +59,7 @@ spec:
 // TestPage_RolloutsAndData changes an addon through the settings page, and checks its real pods, logs and files.
 func TestPage_RolloutsAndData(t *testing.T) {
 	tier.Slow(t)
-	needNode(t)
-	h := newNamespace(t, "pantry")
+	h := newNode(t)
 	h.install()
 	ref, err := h.PushFS(h.ctx, "pantry", fstest.MapFS{
 		"Chart.yaml":         {Data: []byte(`{apiVersion: v2, name: pantry, version: 1.0.0, annotations: {zaentrum.io/addon: "true", zaentrum.io/primary: pantry}}`)},
