@@ -30,7 +30,7 @@ spec: {template: {spec: {restartPolicy: Never, containers: [{name: report, image
 func TestPage_Topology(t *testing.T) {
 	slow(t)
 	manifest := serveDocs(t, map[string]string{
-		"/.well-known/zaentrum-capability.json": `{"service":"orchard","kind":"addon","version":"1.0.0","ui":{"app":{"title":"Orchard"}}}`,
+		"/.well-known/zaentrum-capability.json": `{"service":"orchard","kind":"addon","version":"1.0.0","ui":{"console":true}}`,
 	})
 	h := newPageHarnessWith(t, oidc.Options{}, options{services: true, apiArgs: []string{"--resolve", "orchard=" + manifest}})
 	h.startServices()

@@ -12,7 +12,7 @@ function stateOf(doc: AddonChart, down: boolean): State {
 
 /** Shows where users open an addon. It has no address until it is registered with a tile. */
 export function AddressNode({ doc, down }: { doc: AddonChart; down: boolean }) {
-  const missing = <span className="soft">{doc.registered ? 'No page of its own' : 'No address yet'}</span>
+  const missing = <span className="topology-none">{doc.registered ? 'No page of its own' : 'No address yet'}</span>
   return (
     <Node name={doc.url ? <AddressLink url={doc.url} /> : missing} state={stateOf(doc, down)}>
       {doc.registrationError ? <span className="small bad-text">{doc.registrationError}</span> : null}

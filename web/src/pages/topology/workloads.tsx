@@ -59,7 +59,9 @@ function ComponentNode(props: NodeProps & { component: Component }) {
   // The cause omits the command for the logs, which have a link here.
   const cause = component.cause ?? reason
   const tone = ready ? 'good' : invalid ? 'warn' : 'busy'
-  const text = onlyPreviousPodsReady ? 'Rolling out' : `${replicas}/${desired} pods ready`
+  const counts = `${replicas}/${desired} pods ready`
+  // All replicas can be ready while the new pods fail.
+  const text = onlyPreviousPodsReady ? 'Rolling out' : failing ? `Failing, ${counts}` : counts
   return (
     <Node name={name} kind={kind} state={{ tone, text }}>
       {cause && !isShown(cause, props) ? (
