@@ -77,7 +77,7 @@ export default function LogsPage({ name, workload = '', pod = '' }: Props) {
         {workload ? (
           <Select
             label="Pod"
-            className="log-pod"
+            name="pod"
             value={pod}
             onChange={(e) => go({ page: 'logs', name, workload, pod: e.target.value }, { replace: true })}
           >
