@@ -67,7 +67,7 @@ it('marks old and new pods, shows the cause once and as text, and opens the log 
     expect.stringMatching(/^FailingNew podshop-new.*2 restartsLog$/),
     expect.stringMatching(/^ReadyOld podshop-old/),
   ])
-  expect(screen.getByText('Failing, 1/1 pods ready')).toBeTruthy()
+  expect((await items('Workloads'))[0]).toMatch(/^shop DeploymentFailing, 1\/1 pods ready/)
   expect(screen.getByText(cause).closest('li')?.dataset.rollout).toBe('New')
 
   fireEvent.click(screen.getByRole('link', { name: 'Log of pod shop-new' }))

@@ -59,9 +59,9 @@ function ComponentNode(props: NodeProps & { component: Component }) {
   // The cause omits the command for the logs, which have a link here.
   const cause = component.cause ?? reason
   const tone = ready ? 'good' : invalid ? 'warn' : 'busy'
-  const counts = `${replicas}/${desired} pods ready`
+  const counts = <span>{`${replicas}/${desired} pods ready`}</span>
   // All replicas can be ready while the new pods fail.
-  const text = onlyPreviousPodsReady ? 'Rolling out' : failing ? `Failing, ${counts}` : counts
+  const text = onlyPreviousPodsReady ? 'Rolling out' : failing ? <>Failing, {counts}</> : counts
   return (
     <Node name={name} kind={kind} state={{ tone, text }}>
       {cause && !isShown(cause, props) ? (
