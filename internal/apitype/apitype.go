@@ -492,6 +492,8 @@ type Problem struct {
 	Hint string `json:"hint,omitempty"`
 	// The paths of the request's fields to correct, if they are known.
 	Fields []string `json:"fields,omitempty"`
+	// What is wrong with each of fields, by its path. If it is omitted, detail applies to them.
+	FieldMessages map[string]string `json:"fieldMessages,omitempty"`
 	// Why the feature is unavailable. Set only if code is "unavailable".
 	Note string `json:"note,omitempty"`
 	// The request's trace id, which also appears in the server log.

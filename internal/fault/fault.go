@@ -127,6 +127,10 @@ type Fault struct {
 	Trace    string   // trace ID in the server's log; optional
 	Fields   []string // paths of the request's fields at fault, so that a client can name its flags; optional
 	Position Position // where a file is invalid; optional, and not sent to API clients
+
+	// FieldMessages has, by path, what is wrong with each of Fields; optional.
+	FieldMessages map[string]string
+
 	cause    error    // for errors.Is and errors.As only; its text is never shown
 }
 
@@ -154,6 +158,13 @@ func (f *Fault) WithFields(paths ...string) *Fault {
 	g := *f
 	g.Fields = paths
 	return &g
+}
+
+// WithFieldMessages returns a copy of f with the fields at fault, and what is wrong with each.
+func (f *Fault) WithFieldMessages(byPath map[string]string) *Fault {
+	g := f.WithFields(slices.Sorted(maps.Keys(byPath))...)
+	g.FieldMessages = byPath
+	return g
 }
 
 // WithPosition returns a copy of f with the place at which a file is invalid.

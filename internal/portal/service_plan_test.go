@@ -72,16 +72,20 @@ func TestServicePlan_NamesTheRefusedField(t *testing.T) {
 	t.Parallel()
 	b := newServicesFixture(t)
 	for _, test := range []struct {
-		request, code, field string
-		status               int
+		request, code, field, message string
+		status                        int
 	}{
-		{`"name":"main","spec":{"managed":{"version":"17"}}`, "plan-blocked", "spec.managed.version", 409},
-		{`"name":"main","spec":{"managed":{"storage":"big"}}`, "refused-by-cluster", "spec.managed.storage", 422},
-		{`"name":"Main"`, "invalid", "name", 400},
+		{`"name":"main","spec":{"managed":{"version":"17"}}`, "plan-blocked", "spec.managed.version", "must include the minor version", 409},
+		{`"name":"main","spec":{"managed":{"storage":"big"}}`, "refused-by-cluster", "spec.managed.storage", "must be", 422},
+		{`"name":"Main"`, "invalid", "name", "", 400},
 	} {
 		r := b.do("POST", apitype.PathServices+"?dryRun=true", `{"kind":"postgres",`+test.request+`}`)
-		if got := b.expectProblem(r, test.status, test.code).Fields; len(got) != 1 || got[0] != test.field {
+		problem := b.expectProblem(r, test.status, test.code)
+		if got := problem.Fields; len(got) != 1 || got[0] != test.field {
 			t.Errorf("%s: got the fields %q, want %s", test.request, got, test.field)
+		}
+		if got := problem.FieldMessages[test.field]; !strings.HasPrefix(got, test.message) {
+			t.Errorf("%s: got the field's message %q, want one that starts with %q", test.request, got, test.message)
 		}
 	}
 }

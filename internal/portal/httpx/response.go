@@ -48,6 +48,7 @@ func ProblemOf(log *slog.Logger, w http.ResponseWriter, r *http.Request, err err
 		Code:            string(f.Code),
 		Hint:            f.Hint,
 		Fields:          f.Fields,
+		FieldMessages:   f.FieldMessages,
 		Trace:           trace.From(r.Context()).ID(),
 		UnknownEndpoint: errors.Is(err, ErrUnknownEndpoint),
 	}

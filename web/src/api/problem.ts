@@ -32,6 +32,8 @@ export class ApiError extends Error {
   readonly trace: string | undefined
   /** The paths of the request's fields to correct. */
   readonly fields: string[]
+  /** What is wrong with each of those fields, by path. It can be empty. */
+  readonly fieldMessages: Record<string, string>
   /** In seconds. */
   readonly retryAfter: number | undefined
 
@@ -43,6 +45,7 @@ export class ApiError extends Error {
     note?: string
     trace?: string
     fields?: string[]
+    fieldMessages?: Record<string, string>
     retryAfter?: number
   }) {
     super(p.detail)
@@ -53,6 +56,7 @@ export class ApiError extends Error {
     this.note = p.note
     this.trace = p.trace
     this.fields = p.fields ?? []
+    this.fieldMessages = p.fieldMessages ?? {}
     this.retryAfter = p.retryAfter
   }
 }
@@ -115,6 +119,7 @@ export async function errorFromResponse(res: Response): Promise<ApiError> {
     note: body.note,
     trace: body.trace,
     fields: body.fields,
+    fieldMessages: body.fieldMessages,
     retryAfter,
   })
 }

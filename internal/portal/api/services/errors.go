@@ -29,12 +29,13 @@ func writeFault(err error, m mutation) error {
 	if match := unknownField().FindStringSubmatch(err.Error()); match != nil {
 		return fault.New(fault.Refused, "cannot %s: %s is not a field of %s", action, httpx.Sanitize(match[1]), m.ref.Kind)
 	}
-	var rules, fields []string
+	var rules []string
+	byField := map[string]string{}
 	if status, ok := errors.AsType[*apierrors.StatusError](err); ok && apierrors.IsInvalid(err) && status.ErrStatus.Details != nil {
 		for _, cause := range status.ErrStatus.Details.Causes {
 			if match := violatedRule().FindStringSubmatch(cause.Message); match != nil && strings.HasPrefix(cause.Field, "spec") {
 				rules = append(rules, httpx.Sanitize(cause.Field+": "+match[1]))
-				fields = append(fields, httpx.Sanitize(cause.Field))
+				byField[httpx.Sanitize(cause.Field)] = httpx.Sanitize(match[1])
 			}
 		}
 	}
@@ -42,14 +43,15 @@ func writeFault(err error, m mutation) error {
 		return cluster.Fault(err, action)
 	}
 	slices.Sort(rules)
-	return fault.New(fault.Refused, "cannot %s: %s", action, strings.Join(rules, "; ")).WithFields(fields...)
+	return fault.New(fault.Refused, "cannot %s: %s", action, strings.Join(rules, "; ")).WithFieldMessages(byField)
 }
 
 // blockedFault reports a change that the controller would block, with the field at fault if there is one.
 func blockedFault(refusal error) error {
 	blocked := fault.New(fault.PlanBlocked, "%v", refusal)
 	if field, ok := errors.AsType[*serviceplan.FieldError](refusal); ok {
-		return blocked.WithFields("spec." + field.Path)
+		message := strings.TrimPrefix(field.Error(), field.Path+" ")
+		return blocked.WithFieldMessages(map[string]string{"spec." + field.Path: message})
 	}
 	return blocked
 }

@@ -183,6 +183,7 @@ it.each([
       'cannot update: spec.managed.storage: must be a size; spec.managed.version: bad',
       {
         fields: ['spec.managed.version', 'spec.managed.storage'],
+        fieldMessages: { 'spec.managed.version': 'bad', 'spec.managed.storage': 'must be a size' },
       },
     ),
     ['Bad', 'Must be a size'],
@@ -190,6 +191,7 @@ it.each([
   [
     problem(409, 'plan-blocked', 'managed.version must include the minor version', {
       fields: ['spec.managed.version'],
+      fieldMessages: { 'spec.managed.version': 'must include the minor version' },
     }),
     ['Must include the minor version'],
   ],

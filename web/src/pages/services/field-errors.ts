@@ -12,9 +12,7 @@ export function fieldErrorsOf(error: ApiError, fields: SpecField[]): FieldErrors
   return errors.length > 0 && shown ? Object.fromEntries(errors) : undefined
 }
 
-/** A validation error lists its rules as "PATH: RULE". Any other error is about the field as a whole. */
-function messageFor({ message, hint }: ApiError, path: string): string {
-  const rule = message.split(` ${path}: `)[1]?.split('; spec')[0]
-  const text = (rule ?? message).replace(/^managed\.\w+ (?=must )/, '')
+function messageFor({ fieldMessages, message, hint }: ApiError, path: string): string {
+  const text = fieldMessages[path] ?? message
   return sentence(hint ? `${text}; ${hint}` : text)
 }
