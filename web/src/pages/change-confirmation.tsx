@@ -1,7 +1,8 @@
-import { useState, type SyntheticEvent } from 'react'
+import { useState } from 'react'
 import type { AddonChart } from '../api/types'
-import { Button, Dialog, TextInput } from '../ui'
+import { Button, Dialog } from '../ui'
 import { AlertTitles, EffectAlerts } from './effects'
+import { NameConfirmation } from './name-confirmation'
 import { KeptDataNotice } from './plan-alerts'
 
 interface Props {
@@ -15,22 +16,14 @@ interface Props {
 export function ConfirmationDialog({ doc, verb, onConfirm, onClose }: Props) {
   const [typed, setTyped] = useState('')
   const deletesData = doc.planSummary?.rows?.some((row) => row.deletesData) ?? false
-  const needsName = deletesData && typed.trim() !== doc.name
-  const submit = (e: SyntheticEvent) => {
-    e.preventDefault()
-    if (!needsName) onConfirm()
-  }
+  const disabledReason = deletesData && typed.trim() !== doc.name ? 'Type the name to confirm' : undefined
   return (
     <Dialog
       title={`Confirm the plan for ${doc.name}`}
       note={<AlertTitles effects={doc.planSummary?.entries} />}
       onClose={onClose}
       actions={
-        <Button
-          variant="danger"
-          disabledReason={needsName ? 'Type the name to confirm' : undefined}
-          onClick={onConfirm}
-        >
+        <Button variant="danger" disabledReason={disabledReason} onClick={onConfirm}>
           {verb}
         </Button>
       }
@@ -38,13 +31,13 @@ export function ConfirmationDialog({ doc, verb, onConfirm, onClose }: Props) {
       <EffectAlerts effects={doc.planSummary?.entries} name={doc.name} />
       <KeptDataNotice doc={doc} />
       {deletesData ? (
-        <form onSubmit={submit}>
-          <TextInput
-            label={`This permanently deletes data. Type "${doc.name}" to confirm`}
-            value={typed}
-            onChange={(e) => setTyped(e.target.value)}
-          />
-        </form>
+        <NameConfirmation
+          label={`This permanently deletes data. Type "${doc.name}" to confirm`}
+          value={typed}
+          onChange={setTyped}
+          disabledReason={disabledReason}
+          onConfirm={onConfirm}
+        />
       ) : null}
     </Dialog>
   )

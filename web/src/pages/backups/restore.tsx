@@ -6,10 +6,11 @@ import { routeFacts } from '../../flow/route'
 import { useFetch } from '../../flow/watch'
 import { useRouter } from '../../router'
 import { useServices } from '../../services'
-import { Button, Checkbox, Dialog, Facts, Notice, Skeleton, TextInput } from '../../ui'
+import { Button, Checkbox, Command, Dialog, Facts, Notice, Skeleton } from '../../ui'
 import { sanitize } from '../../ui/text'
 import { ErrorNotice } from '../common'
 import { EffectAlerts } from '../effects'
+import { NameConfirmation } from '../name-confirmation'
 import { TaskProgress } from './progress'
 
 /** Opens the dialog that plans, confirms and follows a restore. */
@@ -57,12 +58,10 @@ export function RestoreDialog({
   const losesData = (plan?.replaces?.length ?? 0) + (plan?.deletes?.length ?? 0) > 0
   const undecided = plan?.secretsChoice === 'Undecided'
   const unconfirmed = losesData && typed.trim() !== name ? 'Type the name to confirm' : undefined
+  const blocker = busy ?? (undecided ? 'Choose which secrets to use' : unconfirmed)
+  const confirm = (taskName: string) => run(api.confirmRestore(taskName), () => setAccepted(true))
   const actions = confirmable ? (
-    <Button
-      variant={losesData ? 'danger' : 'primary'}
-      disabledReason={busy ?? (undecided ? 'Choose which secrets to use' : unconfirmed)}
-      onClick={() => run(api.confirmRestore(task.name), () => setAccepted(true))}
-    >
+    <Button variant={losesData ? 'danger' : 'primary'} disabledReason={blocker} onClick={() => confirm(task.name)}>
       Restore {name}
     </Button>
   ) : task?.status.phase === 'Succeeded' && route.page !== 'addon' ? (
@@ -99,7 +98,7 @@ export function RestoreDialog({
         <Options request={request} onChange={onChange} />
       ) : null}
       {confirmable && losesData ? (
-        <TextInput
+        <NameConfirmation
           label={`This replaces data. Type "${name}" to confirm`}
           help={
             task.status.plan?.noSafetyBackup
@@ -107,7 +106,9 @@ export function RestoreDialog({
               : `${request.from ? `${request.from} is not changed` : 'Changes to this data since the backup are lost'}. The current state is backed up first${request.allowUnsaved ? ', if possible' : ''}.`
           }
           value={typed}
-          onChange={(e) => setTyped(e.target.value)}
+          onChange={setTyped}
+          disabledReason={blocker}
+          onConfirm={() => confirm(task.name)}
         />
       ) : null}
       {confirmed && !state.deleted && task && !isFinished(task) ? (
@@ -297,11 +298,7 @@ function Plan({ plan }: { plan: RestorePlan }) {
 /** Lists what returns of the installation that took the backup. */
 function RecoveryPlan({ recovery, valuesStored }: { recovery: Recovery; valuesStored: boolean }) {
   const list = (items: string[] = []) => sanitize(items.join(', '))
-  const commands = recovery.commands?.map((command) => (
-    <p key={command} className="mono">
-      {sanitize(command)}
-    </p>
-  ))
+  const commands = recovery.commands?.map((command) => <Command key={command} text={command} />)
   return (
     <Facts
       facts={{

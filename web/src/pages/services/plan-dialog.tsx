@@ -6,12 +6,13 @@ import { serviceId, type ServiceRef } from '../../flow/binding'
 import { useFetch } from '../../flow/watch'
 import { useRouter, type Route } from '../../router'
 import { useServices } from '../../services'
-import { Badge, Button, Dialog, Notice, Table, TextInput, type Tone } from '../../ui'
+import { Badge, Button, Dialog, Notice, Table, type Tone } from '../../ui'
 import { capitalize } from '../../ui/text'
 import { ErrorNotice } from '../common'
 import { FieldDiffs } from '../diff'
 import { AlertTitles, EffectAlerts, needsConfirmation } from '../effects'
 import { Loaded } from '../loaded'
+import { NameConfirmation } from '../name-confirmation'
 import { Consumers } from './common'
 import { useAction } from '../../flow/action'
 
@@ -73,11 +74,13 @@ export function PlanDialog({ action, id, send, next, onClose, onRefused }: Props
   const { doc } = planned
   const busy = disabledReason && `The service ${outcome}`
   const destructive = needsConfirmation(doc?.plan.effects)
+  const blocker = destructive && typed.trim() !== id ? 'Type the name to confirm' : busy
+  const submit = (change: ServiceChange) => run(apply(change), () => go(next))
   const confirmButton = doc && !planned.error && !isRefused(doc.plan) && (
     <Button
       variant={action === 'delete' || destructive ? 'danger' : 'primary'}
-      disabledReason={destructive && typed.trim() !== id ? 'Type the name to confirm' : busy}
-      onClick={() => run(apply(doc), () => go(next))}
+      disabledReason={blocker}
+      onClick={() => submit(doc)}
     >
       {button}
     </Button>
@@ -94,11 +97,13 @@ export function PlanDialog({ action, id, send, next, onClose, onRefused }: Props
       <Loaded from={planned}>
         {({ plan, fields }) => <Steps plan={plan} fields={action === 'create' || action === 'update' ? fields : []} />}
       </Loaded>
-      {doc && destructive && !isRefused(doc.plan) ? (
-        <TextInput
+      {confirmButton && destructive ? (
+        <NameConfirmation
           label={`This permanently deletes data. Type "${id}" to confirm`}
           value={typed}
-          onChange={(e) => setTyped(e.target.value)}
+          onChange={setTyped}
+          disabledReason={blocker}
+          onConfirm={() => submit(doc)}
         />
       ) : null}
     </Dialog>
