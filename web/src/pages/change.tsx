@@ -169,9 +169,6 @@ function PlanAndForm({ name, mode, editor }: { name: string; mode: Mode; editor:
 
   const isFirstInstall = doc?.plan !== undefined && !doc.lastAppliedChart && !chartFailed(doc)
   const offersImport = isFirstInstall || (stored !== undefined && mode === 'values')
-  // On a phone, the lead precedes the form. The objects of an edit follow it, because they change with every field.
-  const reviewsChange = mode === 'plan' && stored?.lastAppliedChart !== undefined
-  const objectsLead = reviewsChange || (shown !== undefined && versionChange(shown) !== undefined)
 
   const afterPendingDiscarded = () => {
     if (draft || mode === 'values') write.loadLatest()
@@ -183,11 +180,7 @@ function PlanAndForm({ name, mode, editor }: { name: string; mode: Mode; editor:
     'aria-busy': !current && !review.error,
     role: 'group',
   }
-  const sections = shown ? (
-    <PlanSections doc={shown} diff={review.diff} objectsLead={objectsLead}>
-      <ServicePlans own={own} />
-    </PlanSections>
-  ) : null
+  const sections = shown ? <PlanSections doc={shown} /> : null
 
   return (
     <div className="columns plan-layout">
@@ -209,12 +202,9 @@ function PlanAndForm({ name, mode, editor }: { name: string; mode: Mode; editor:
         {hasPlan ? (
           <div {...planBody} aria-label="plan">
             {shown ? (
-              <PlanLead
-                doc={shown}
-                diff={review.diff}
-                objectsLead={objectsLead}
-                onChange={state.canSuggest ? edit : undefined}
-              />
+              <PlanLead doc={shown} diff={review.diff} onChange={state.canSuggest ? edit : undefined}>
+                <ServicePlans own={own} />
+              </PlanLead>
             ) : review.error ? (
               <ChangeChart name={name} isNew={!doc} />
             ) : (

@@ -16,16 +16,11 @@ interface Props {
   diff: ObjectDiff[]
 }
 
-interface PartProps extends Props {
-  /** The objects are part of the lead, and not of the other sections. */
-  objectsLead?: boolean
-}
-
 /** Edits the draft, if it can be edited. */
 type OnChange = ((change: Change) => void) | undefined
 
-/** Shows the part of a plan that directly follows its alerts. */
-export function PlanLead({ doc, diff, objectsLead, onChange }: PartProps & { onChange?: OnChange }) {
+/** Shows what a plan changes, which directly follows its alerts. The children describe the services that it creates. */
+export function PlanLead({ doc, diff, onChange, children }: Props & { onChange?: OnChange; children?: ReactNode }) {
   const { plan } = doc
   if (!plan) return null
   return (
@@ -41,19 +36,18 @@ export function PlanLead({ doc, diff, objectsLead, onChange }: PartProps & { onC
         </Notice>
       ) : null}
       <Overview doc={doc} plan={plan} onChange={onChange} />
-      {objectsLead ? <Objects doc={doc} diff={diff} /> : null}
+      {children}
+      <Objects doc={doc} diff={diff} />
     </div>
   )
 }
 
-/** Shows the rest of a plan. The children describe the services that are created with the addon. */
-export function PlanSections({ doc, diff, objectsLead, children }: PartProps & { children?: ReactNode }) {
+/** Shows the rest of a plan. */
+export function PlanSections({ doc }: Pick<Props, 'doc'>) {
   const { plan } = doc
   if (!plan) return null
   return (
     <>
-      {children}
-      {objectsLead ? null : <Objects doc={doc} diff={diff} />}
       <Workloads plan={plan} />
       <Details doc={doc} plan={plan} />
     </>

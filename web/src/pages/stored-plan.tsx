@@ -28,7 +28,7 @@ export default function StoredPlanPage({ name }: { name: string }) {
         <div className="stack">
           <PlanAlerts doc={doc} />
           <PlanLead doc={doc} diff={[]} />
-          <PlanSections doc={doc} diff={[]} />
+          <PlanSections doc={doc} />
         </div>
       ) : gone || error ? null : (
         <Skeleton label="Loading the plan" />
