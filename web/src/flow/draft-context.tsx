@@ -113,6 +113,6 @@ export function useReloadableDraft(name: string, missing: boolean) {
 }
 
 /** Makes the browser ask before it closes or reloads the tab. */
-export function useUnloadWarning(enabled: boolean) {
+function useUnloadWarning(enabled: boolean) {
   useEvent(enabled ? window : undefined, 'beforeunload', (e) => e.preventDefault())
 }

@@ -2,6 +2,7 @@ import { useCallback, useState } from 'react'
 import type { WriteMode } from '../../api/client'
 import type { CreateServiceRequest, PrunedService, Service } from '../../api/types'
 import { parseServiceId, serviceId } from '../../flow/binding'
+import { useEditorActivity } from '../../flow/draft-context'
 import { useFetch } from '../../flow/watch'
 import { useServices } from '../../services'
 import { Notice } from '../../ui'
@@ -36,7 +37,9 @@ interface FormProps {
 
 function Form({ id, services, kept }: FormProps) {
   const { api } = useServices()
-  const [edits, setEdits] = useState<Draft>(() => (id ? { ...parseServiceId(id) } : {}))
+  const [initial] = useState<Draft>(() => (id ? { ...parseServiceId(id) } : {}))
+  const [edits, setEdits] = useState(initial)
+  useEditorActivity(edits === initial ? 'idle' : 'typing')
   // If backups are unavailable, the form offers no restore.
   const backups = useFetch(useCallback((signal: AbortSignal) => api.backups({}, signal), [api]))
   const archives = (backups.doc?.archives ?? []).flatMap(({ name, spec, status: { lastSuccessfulAt } }) =>

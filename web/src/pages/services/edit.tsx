@@ -1,7 +1,7 @@
 import { useCallback, useState } from 'react'
 import type { Service } from '../../api/types'
 import { serviceId, type ServiceRef } from '../../flow/binding'
-import { useUnloadWarning } from '../../flow/draft-context'
+import { useEditorActivity } from '../../flow/draft-context'
 import { useFetch } from '../../flow/watch'
 import { useServices } from '../../services'
 import { PageHeader } from '../common'
@@ -39,7 +39,7 @@ function Form({ current, services }: { current: Service; services: Service[] }) 
   const patch = specOf(fields, draft, current.spec)
   // A section that was just turned on is a change, even before its required fields are filled in.
   const changed = Object.keys(patch).length > 0 || fields.some((f) => f.required && !draft[f.path])
-  useUnloadWarning(changed)
+  useEditorActivity(changed ? 'typing' : 'idle')
   return (
     <SpecForm
       fields={fields}
