@@ -6,6 +6,7 @@ export interface Flash {
   kind: 'info' | 'good' | 'warn' | 'bad'
   text: string
   hint?: string | undefined
+  command?: string
 }
 
 export interface Services {

@@ -3,7 +3,7 @@ import type { ApiError } from './api/problem'
 import { useFetch } from './flow/watch'
 import { Link, useRouter, type Route } from './router'
 import { useServices, type Flash } from './services'
-import { Badge, Button, Icon, Notice, useEvent } from './ui'
+import { Badge, Button, Command, Icon, Notice, useEvent } from './ui'
 import { ErrorNotice } from './pages/common'
 
 interface Props {
@@ -50,6 +50,7 @@ export function Shell({ userName, onSignOut, flashes, onDismiss, error, onRetry,
           }
         >
           {f.hint ? <p className="soft">{f.hint}</p> : null}
+          {f.command ? <Command text={f.command} /> : null}
         </Notice>
       ))}
       {error ? <ErrorNotice error={error} onRetry={onRetry} /> : null}

@@ -1,6 +1,6 @@
 import { useEffect, type ReactNode } from 'react'
 import type { ApiError } from '../api/problem'
-import { Button, Dialog, Icon } from '../ui'
+import { Button, Dialog, Icon, Notice } from '../ui'
 import type { ExpiryPrompt } from './session'
 
 export function AuthCard({ title, children, busy }: { title: string; children: ReactNode; busy?: boolean }) {
@@ -79,12 +79,16 @@ export function SessionExpiredDialog({
 }) {
   if (!ended.asking) {
     return (
-      <div className="offline row" role="status">
-        <span>Your session has expired. Sign in to load or save changes.</span>
-        <Button small onClick={onNewTab}>
-          Sign in again
-        </Button>
-      </div>
+      <Notice
+        kind="warn"
+        live
+        title="Your session has expired. Sign in to load or save changes."
+        actions={
+          <Button small onClick={onNewTab}>
+            Sign in again
+          </Button>
+        }
+      />
     )
   }
   return (

@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
 import type { AddonRoute, Change } from '../api/types'
 import { isIsolated, isPartlyPublic, sameRoute } from '../flow/route'
-import { Card, Checkbox, Select, TextArea, TextInput } from '../ui'
+import { Card, Checkbox, Fold, Select, TextArea, TextInput } from '../ui'
 import { debounceMs } from './edit-buffer'
 import type { UnsavedTracker } from './unsaved'
 
@@ -85,6 +85,18 @@ function parse(fields: Fields, base: AddonRoute | undefined) {
   return { route, errors, valid: !Object.values(errors).some(Boolean) }
 }
 
+/** The link Change access leads to this form, past the chart's inputs. */
+const isLinkTarget = () => window.location.hash === '#access'
+
+/** Describes the paths that need no sign-in, if there are any. */
+const publicPathsOf = (route: AddonRoute) => (route.passThrough ? 'All requests pass' : route.publicPaths?.join(', '))
+
+/** Shows what a closed fold must not hide: the error of one of its fields, or else the public paths. */
+function FoldedSummary({ route, errors }: Pick<ReturnType<typeof parse>, 'route' | 'errors'>) {
+  const error = errors.publicPaths ?? errors.oidcCallbacks ?? errors.signInPaths ?? errors.userHeader
+  return error ? <span className="bad-text">{error}</span> : publicPathsOf(route)
+}
+
 /** Edits an addon's route. Its peers and own clients are left as they are. */
 export function RouteForm({ route, initial, host, disabled, unsaved, onChange }: Props) {
   // Holds the edited fields while they are invalid or being typed. The others follow the route, which may change.
@@ -130,11 +142,11 @@ export function RouteForm({ route, initial, host, disabled, unsaved, onChange }:
   useLayoutEffect(() => unsaved.setDirty('route', dirty), [unsaved, dirty])
   useEffect(() => unsaved.register('route', { send: () => flush.current(), drop: () => setEdit(undefined) }), [unsaved])
 
-  // The link Change access leads here, past the chart's inputs.
   const card = useRef<HTMLElement>(null)
+  const [unfolded, setUnfolded] = useState(() => isLinkTarget() && publicPathsOf(edited) !== undefined)
   useEffect(() => {
-    if (window.location.hash !== '#access') return
-    card.current?.scrollIntoView({ block: 'center' })
+    if (!isLinkTarget()) return
+    card.current?.scrollIntoView({ block: 'start' })
     card.current?.focus({ preventScroll: true })
   }, [])
 
@@ -184,8 +196,13 @@ export function RouteForm({ route, initial, host, disabled, unsaved, onChange }:
                 {...text('roles')}
               />
             ) : null}
-            <details>
-              <summary>Public paths and sign-in</summary>
+            <Fold
+              plain
+              title="Public paths and sign-in"
+              summary={!unfolded && <FoldedSummary route={edited} errors={errors} />}
+              open={unfolded}
+              onToggle={setUnfolded}
+            >
               <div className="stack">
                 <TextInput
                   label="Public paths"
@@ -231,7 +248,7 @@ export function RouteForm({ route, initial, host, disabled, unsaved, onChange }:
                   {...text('groups')}
                 />
               </div>
-            </details>
+            </Fold>
           </>
         ) : null}
       </div>

@@ -1,5 +1,5 @@
 import type { Change } from '../api/types'
-import { Button, Card } from '../ui'
+import { Button, Card, Command } from '../ui'
 
 interface Props {
   hasDomain: boolean
@@ -19,9 +19,10 @@ export function SharedModeQuestion({ hasDomain, disabled, onChange }: Props) {
         {hasDomain ? (
           <p>To require a sign-in, choose the mode Isolated below.</p>
         ) : (
-          <p>
-            To require a sign-in, first set a domain for applications: <code>zae install --set apps.domain=DOMAIN</code>
-          </p>
+          <div className="stack tight">
+            <p>To require a sign-in, first set a domain for applications:</p>
+            <Command text="zae install --set apps.domain=DOMAIN" />
+          </div>
         )}
         <div>
           <Button

@@ -2,7 +2,7 @@ import { useCallback } from 'react'
 import type { AddonChart, EventLog } from '../api/types'
 import { useDebounced, useFetch } from '../flow/watch'
 import { useServices } from '../services'
-import { Ago, Card, count, Skeleton, useNow } from '../ui'
+import { Ago, Card, count, Fold, Skeleton, useNow } from '../ui'
 import { sentence } from '../ui/text'
 
 type AddonEvent = EventLog['events'][number]
@@ -39,10 +39,9 @@ export function Events({ doc }: { doc: AddonChart }) {
         <EventList addon={doc.name} events={shown} />
       )}
       {folded.length > 0 ? (
-        <details className="small">
-          <summary>{count(folded.length, 'more event')}</summary>
+        <Fold plain small title={count(folded.length, 'more event')}>
           <EventList addon={doc.name} events={folded} />
-        </details>
+        </Fold>
       ) : null}
     </Card>
   )

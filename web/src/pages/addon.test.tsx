@@ -477,8 +477,9 @@ describe('removal', () => {
     instance.put('example')
     visit(instance, { page: 'remove', name: 'example' })
     expect((await screen.findByText(/^A new addon named/)).textContent).toBe(
-      `A new addon named example inherits ${what}. To ignore the values, pass --reset-values to zae addon add.`,
+      `A new addon named example inherits ${what}. To add it without the values, run:`,
     )
+    expect(document.querySelector('.command code')?.textContent).toBe('zae addon add REF --name example --reset-values')
   })
 
   it.each([false, true])('names the command for the kept Secrets unless Keep values is checked: %s', async (keep) => {

@@ -41,10 +41,9 @@ export function ObjectChanges({
         <Objects rows={[...critical, ...others]} plan={plan} diff={diff} />
       )}
       {kept.length > 0 ? (
-        <details className="small">
-          <summary>{count(kept.length, 'object')} unchanged</summary>
+        <Fold plain small title={`${count(kept.length, 'object')} unchanged`}>
           <ObjectList label="unchanged objects" objects={kept} />
-        </details>
+        </Fold>
       ) : null}
     </Fold>
   )
@@ -84,10 +83,9 @@ function Change({ row, plan, diff }: { row: PlanRow; plan: Plan; diff: ObjectDif
         <span className="soft">{sanitize(notes.join('; '))}</span>
       </p>
       {fields.length > maxExpandedFields ? (
-        <details>
-          <summary>{count(fields.length, 'field')}</summary>
+        <Fold plain title={count(fields.length, 'field')}>
           {list}
-        </details>
+        </Fold>
       ) : fields.length > 0 ? (
         list
       ) : null}

@@ -7,7 +7,7 @@ import { nameOf } from '../flow/plan-rows'
 import { useAddon, useFetch } from '../flow/watch'
 import { Link, useIsCurrentPage, useRouter } from '../router'
 import { useServices } from '../services'
-import { Skeleton, Button, Card, Checkbox, Notice, TextInput } from '../ui'
+import { Skeleton, Button, Card, Checkbox, Command, Notice, TextInput } from '../ui'
 import { LastBackup } from './backups/card'
 import { StreamStatus, PageHeader, ErrorNotice, ManagedNotice } from './common'
 import { useAction } from '../flow/action'
@@ -37,7 +37,7 @@ export default function RemovePage({ name }: { name: string }) {
     if (!outcome.leavesSecrets) return
     void deleteSecretsCommand(api, name).then((command) => {
       const text = 'To delete the kept Secrets permanently, unless external data is encrypted with them, run:'
-      if (command) flash({ kind: 'info', text, hint: command })
+      if (command) flash({ kind: 'info', text, command })
     })
   }, [api, name, gone, outcome, flash, go])
 
@@ -320,10 +320,11 @@ function KeptSecrets({ name, impact }: { name: string; impact: RemovalImpact }) 
         </p>
       ) : null}
       <p>
-        A new addon named {name} inherits the {impact.keptAccess === 'always' ? 'values and access' : 'values'}. To
-        ignore the values, pass <code>--reset-values</code> to <code>zae addon add</code>.
-        {datastores ? ' It uses the generated values in either case.' : null}
+        A new addon named {name} inherits the {impact.keptAccess === 'always' ? 'values and access' : 'values'}.
+        {datastores ? ' It always uses the generated values.' : null} To add it without the{' '}
+        {datastores ? 'other ' : null}values, run:
       </p>
+      <Command text={`zae addon add REF --name ${name} --reset-values`} />
     </>
   )
 }

@@ -6,7 +6,7 @@ import { isOlder, parseReference, describeReference, redactReference, validateDi
 import { useAddon, useFetch } from '../flow/watch'
 import { useRouter } from '../router'
 import { useServices } from '../services'
-import { Skeleton, Button, Card, count, Notice, Select, TextInput, Facts } from '../ui'
+import { Button, Card, count, Facts, Fold, Notice, Select, Skeleton, TextInput } from '../ui'
 import { StreamStatus, PageHeader, ErrorNotice, ManagedNotice } from './common'
 import { PendingNotice } from './pending'
 import { Deployed } from './chart-facts'
@@ -147,8 +147,7 @@ function UpgradeForm({ doc }: { doc: AddonChart }) {
               onChange={(e) => setDigest(e.target.value)}
               error={invalid.digest}
             />
-            <details open={drafted.chart !== undefined}>
-              <summary>Use a different chart</summary>
+            <Fold plain title="Use a different chart" open={drafted.chart !== undefined}>
               <TextInput
                 id="up-ref"
                 label="Chart"
@@ -157,7 +156,7 @@ function UpgradeForm({ doc }: { doc: AddonChart }) {
                 onChange={(e) => setRef(e.target.value)}
                 error={invalid.ref}
               />
-            </details>
+            </Fold>
           </div>
         </Card>
       </form>
