@@ -2,7 +2,7 @@ import { parse } from '../api/json'
 import type { AddonRoute, SecretRef, Values } from '../api/types'
 import { depthOf, maxDepth, formatPosition, scan } from './json-scanner'
 import { getIn, isObject, type Keys } from './tree'
-import { asWritten, toJson } from './yaml'
+import { asWritten, lineOfKey, toJson } from './yaml'
 
 export interface Pasted {
   /** Undefined if the document contains only values. */
@@ -53,6 +53,13 @@ export function parsePasted(text: string): Pasted | { problem: string } {
     if (err instanceof ImportError) return { problem: err.message }
     throw err
   }
+}
+
+/** Returns the line of one of the values in a document that parsePasted has accepted. */
+export function lineOfValue(source: string, keys: string[]): number | undefined {
+  const text = toJson(source)
+  const doc = typeof text === 'string' ? parse(text) : undefined
+  return isObject(doc) ? lineOfKey(source, [...valuesKeys(doc), ...keys]) : undefined
 }
 
 /** Returns the text of a file in UTF-8 or, with a byte order mark, in UTF-16. */

@@ -1,4 +1,4 @@
-import { Document, isAlias, isScalar, parseAllDocuments, visit, type Scalar, type YAMLError } from 'yaml'
+import { Document, isAlias, isMap, isScalar, parseAllDocuments, visit, type Scalar, type YAMLError } from 'yaml'
 import { deepEqual, parse, stringify } from '../api/json'
 import { formatPosition, scan } from './json-scanner'
 import { isObject } from './tree'
@@ -82,6 +82,20 @@ export function asWritten(text: string): unknown {
     },
   })
   return withoutNulls(doc.toJS())
+}
+
+/** Returns the line of a nested key, counted from 1. For a key from an alias, it is the line of the closest parent. */
+export function lineOfKey(text: string, keys: readonly string[]): number | undefined {
+  const source = text.replace(/^\ufeff/, '')
+  let node: unknown = readDocuments(source).doc?.contents
+  let offset: number | undefined
+  for (const name of keys) {
+    const pair = isMap(node) ? node.items.find(({ key }) => isScalar(key) && key.source === name) : undefined
+    if (!pair || !isScalar(pair.key)) break
+    offset = pair.key.range?.[0]
+    node = pair.value
+  }
+  return offset === undefined ? undefined : source.slice(0, offset).split(/\r\n?|\n/).length
 }
 
 /** Drops everything that contains no text. Items keep their indexes. */

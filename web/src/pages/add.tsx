@@ -5,12 +5,12 @@ import { useDraft, useEditorActivity } from '../flow/draft-context'
 import { defaultName, validateDigest, validateName, parseReference } from '../flow/reference'
 import type { Pasted } from '../form/pasted'
 import { useUnsaved } from '../form/unsaved'
-import { Button, Card, Dialog, TextInput } from '../ui'
+import { Button, Card, Dialog, Fold, TextInput } from '../ui'
 import { AddressForm } from './address'
 import { CatalogSearch } from './catalog/search'
 import { PageHeader, backToList, UnavailableNotice } from './common'
 import { useNewAddon } from './new-addon'
-import { Paste, ImportSummary } from './paste'
+import { Paste, ImportSummary, type DocumentBox } from './paste'
 
 type FieldErrors = Partial<Record<'ref' | 'version' | 'digest' | 'name', string>>
 
@@ -53,10 +53,10 @@ export default function AddPage({ availability }: { availability: Availability |
     document.getElementById('add-ref')?.focus()
   }
 
-  const receive = (p: Pasted, clear: () => void) => {
+  const receive = (p: Pasted, box: DocumentBox) => {
     const proceed = () => {
       setReplace(undefined)
-      clear()
+      box.clear()
       importDocument(p)
     }
     const replacesDocument = pasted !== undefined && !isRefused
@@ -164,17 +164,12 @@ export default function AddPage({ availability }: { availability: Availability |
               </div>
             </Card>
           </form>
-          <details
-            className="other-ways"
-            open={unfolded || unavailable}
-            onToggle={(e) => setUnfolded(e.currentTarget.open)}
-          >
-            <summary>Other ways to add an addon</summary>
+          <Fold plain title="Other ways to add an addon" open={unfolded || unavailable} onToggle={setUnfolded}>
             <div className="stack">
               <Paste unsaved={unsaved} onImport={receive} />
               <AddressForm />
             </div>
-          </details>
+          </Fold>
         </div>
       </div>
       {replace ? <ReplaceDialog onReplace={replace.proceed} onClose={() => setReplace(undefined)} /> : null}

@@ -8,9 +8,9 @@ import { withPasted, withPastedSince } from '../flow/pasted-import'
 import type { Pasted } from '../form/pasted'
 import type { UnsavedTracker } from '../form/unsaved'
 import { useServices } from '../services'
-import { Notice } from '../ui'
+import { Fold, Notice } from '../ui'
 import { ErrorNotice } from './common'
-import { ImportSummary, Paste } from './paste'
+import { ImportSummary, Paste, type DocumentBox } from './paste'
 import { PastedProblems } from './pasted-problems'
 
 type Outcome =
@@ -34,14 +34,16 @@ export function ImportValues({ unedited, unsaved, locked }: Props) {
   if (outcome?.type === 'imported' && !draft) setOutcome(undefined) // the edits were discarded
   const result = useScrollToResult(outcome ?? error)
 
-  const importDocument = (start: Draft, pasted: Pasted, clear: () => void, allowPlainSecrets = false) => {
+  const importDocument = (start: Draft, pasted: Pasted, box: DocumentBox, allowPlainSecrets = false) => {
     setOutcome(undefined)
     run(checkPasted(api, start, pasted, allowPlainSecrets), (checked) => {
       if ('problems' in checked) {
-        const allowPlain = () => importDocument(start, pasted, clear, true)
+        const allowPlain = () => importDocument(start, pasted, box, true)
+        const keys = checked.problems.find((problem) => problem.keys)?.keys
+        if (keys) box.mark(keys)
         return setOutcome({ type: 'refused', refusal: checked, allowPlain })
       }
-      clear()
+      box.clear()
       const changesNothing = deepEqual(withPasted(start, checked)?.patch ?? {}, start.patch)
       if (changesNothing) return setOutcome({ type: 'unchanged' })
       setDraft((now) => withPastedSince(start, now ?? unedited, checked))
@@ -50,13 +52,12 @@ export function ImportValues({ unedited, unsaved, locked }: Props) {
   }
 
   return (
-    <details className="other-ways">
-      <summary>Import a values file</summary>
+    <Fold plain title="Import a values file">
       <div className="stack">
         <Paste
           unsaved={unsaved}
           disabledReason={locked ? 'The form cannot be edited now' : disabledReason}
-          onImport={(pasted, clear) => importDocument(draft ?? unedited, pasted, clear)}
+          onImport={(pasted, box) => importDocument(draft ?? unedited, pasted, box)}
         />
         {outcome || error ? (
           <div ref={result}>
@@ -65,7 +66,7 @@ export function ImportValues({ unedited, unsaved, locked }: Props) {
           </div>
         ) : null}
       </div>
-    </details>
+    </Fold>
   )
 }
 

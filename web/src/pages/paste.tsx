@@ -2,26 +2,35 @@ import { useEffect, useLayoutEffect, useRef, useState, type DragEvent, type Reac
 import type { Values } from '../api/types'
 import { DocumentEditor } from '../form/document-editor'
 import { lineOf } from '../form/json-scanner'
-import { parsePasted, readFile, type Pasted } from '../form/pasted'
+import { lineOfValue, parsePasted, readFile, type Pasted } from '../form/pasted'
 import type { UnsavedTracker } from '../form/unsaved'
 import { focusHeading } from '../router'
-import { Button, Card, Field, Notice } from '../ui'
+import { Button, Card, Field, Fold, Notice } from '../ui'
 import { revealAndFocus } from './plan-alerts'
 
 const areaId = 'add-paste'
+
+/** The box that a document came from. Its methods do nothing once the user has changed the text. */
+export interface DocumentBox {
+  /** Call it once the document is accepted, since its text may contain secrets. */
+  clear: () => void
+  /** Marks the line of a refused value. */
+  mark: (keys: string[]) => void
+}
 
 interface PasteProps {
   /** Tracks the text until it is imported. */
   unsaved: UnsavedTracker
   disabledReason?: string | undefined
-  /** Call `clear` once the document is accepted, since its text may contain secrets. */
-  onImport: (pasted: Pasted, clear: () => void) => void
+  onImport: (pasted: Pasted, box: DocumentBox) => void
 }
 
 /** Reads a chart reference and values from YAML or JSON. A file, or a paste into the empty box, is imported at once. */
 export function Paste({ unsaved, disabledReason, onImport }: PasteProps) {
   const [text, setText] = useState('')
   const [problem, setProblem] = useState('')
+  const [marked, setMarked] = useState<{ source: string; line: number | undefined }>()
+  if (marked && marked.source !== text) setMarked(undefined)
   const importsNextText = useRef(false)
   const filePicker = useRef<HTMLInputElement>(null)
   const isEmpty = text.trim() === ''
@@ -50,9 +59,12 @@ export function Paste({ unsaved, disabledReason, onImport }: PasteProps) {
       return
     }
     setProblem('')
-    onImport(pasted, () => {
-      setText((now) => (now === source ? '' : now))
-      setProblem('')
+    onImport(pasted, {
+      clear: () => {
+        setText((now) => (now === source ? '' : now))
+        setProblem('')
+      },
+      mark: (keys) => setMarked({ source, line: lineOfValue(source, keys) }),
     })
   }
 
@@ -119,7 +131,7 @@ export function Paste({ unsaved, disabledReason, onImport }: PasteProps) {
               label="Document"
               value={text}
               onChange={change}
-              errorLine={lineOf(problem)}
+              errorLine={lineOf(problem) ?? marked?.line}
               showsError
             />
           )}
@@ -201,10 +213,9 @@ export function Paths({ of }: { of: string[] }) {
     <>
       <code>{of.slice(0, shownPaths).join(', ')}</code>
       {more.length > 0 ? (
-        <details>
-          <summary>and {more.length} more</summary>
+        <Fold plain title={`and ${more.length} more`}>
           <code>{more.join(', ')}</code>
-        </details>
+        </Fold>
       ) : null}
     </>
   )

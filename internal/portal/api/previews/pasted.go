@@ -100,7 +100,7 @@ func schemaOf(plan *v1alpha1.Plan) *inputs.Schema {
 func refusal(problems ...valuecheck.Problem) *apitype.PastedResult {
 	result := &apitype.PastedResult{Values: map[string]any{}}
 	for _, problem := range problems[:min(len(problems), maxPastedProblems)] {
-		result.Problems = append(result.Problems, apitype.PastedProblem{Message: problem.Message, Hint: problem.Hint})
+		result.Problems = append(result.Problems, apitype.PastedProblem{Message: problem.Message, Hint: problem.Hint, Keys: problem.Path.Keys()})
 	}
 	return result
 }
