@@ -16,6 +16,10 @@ load: testbed bin/zae ## measure the operator under load; ADDONS=500, RESYNC=5m
 load-api: testbed bin/zae ## measure the API under load; ADDONS=1000, STREAMS=200
 	cd testbed && go run ./cmd/apiload -zae "$(CURDIR)/bin/zae" -addons $(or $(ADDONS),1000) -streams $(or $(STREAMS),200)
 
+.PHONY: bench-page
+bench-page: need need-browser testbed bin/zae ## time the settings page with 200 addons and 1,000 template instances
+	export BENCH=1 && $(E2E) -run TestPage_Benchmark
+
 .PHONY: bench-proxy
 bench-proxy: testbed bin/zae ## compare the proxy of an isolated addon with Traefik; IDLE=10s
 	cd testbed && go run ./cmd/proxyload -zae "$(CURDIR)/bin/zae" -idle $(or $(IDLE),10s)
