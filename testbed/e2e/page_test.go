@@ -308,6 +308,7 @@ func TestPage_ServicesAndTemplates(t *testing.T) {
 	h.must(h.StartFakePostgresOperator(t.Context()))
 	h.startTemplates()
 	h.browse("services.test.ts")
+	h.browse("screens.test.ts")
 }
 
 const feedsSchema = `{"type":"object","required":["database","admin"],"properties":{

@@ -141,7 +141,7 @@ test('backs up, skips, rolls back with data and restores an addon that is not in
   await v.checkPage()
   await v.screenshot('restore-plan')
   await v.page.getByRole('dialog').getByRole('textbox').fill('example')
-  await v.button('Restore example').click()
+  await v.page.keyboard.press('Enter')
   await waitVisible(v.button('Cancel and undo'))
   await fakeController.update(restore, {
     phase: 'Succeeded',

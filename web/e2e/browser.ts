@@ -248,6 +248,13 @@ export class Visitor {
     }
   }
 
+  /** Fails unless a plan's objects are above its form. */
+  async expectChangesBeforeForm(): Promise<void> {
+    const objects = await this.page.getByRole('list', { name: 'Objects that change' }).boundingBox()
+    const form = await this.page.locator('.plan-form').boundingBox()
+    expect(objects?.y).toBeLessThan(form?.y ?? 0)
+  }
+
   /** Selects the button that applies a plan, expects an alert in the confirmation, and confirms. */
   async applyConfirmed(verb: string, alert: string): Promise<void> {
     await (await this.enabledButton(verb)).click()
@@ -388,6 +395,31 @@ export class Visitor {
       await this.page.keyboard.press(key)
     }
     throw new Error(`${name} is not reachable by keyboard`)
+  }
+
+  /** Fails unless Tab reaches every visible control, and each shows that it has the focus. */
+  async expectKeyboardAccess(): Promise<void> {
+    const unreached = await this.page.evaluateHandle(() => {
+      const all = document.querySelectorAll(
+        'a[href], button, summary, .cm-content, :is(input, select, textarea):enabled',
+      )
+      const controls = new Set([...all].filter((e) => e.checkVisibility()))
+      document.addEventListener('focusin', ({ target }) => {
+        if (!(target instanceof Element)) return
+        const { outlineStyle, boxShadow } = getComputedStyle(target.closest('.code-editor') ?? target)
+        if (outlineStyle !== 'none' || boxShadow !== 'none') controls.delete(target)
+      })
+      document.querySelector<HTMLElement>('.skip')?.focus()
+      return controls
+    })
+    const left = () => unreached.evaluate((all) => [...all].filter((e) => e.isConnected).map((e) => e.outerHTML))
+    // Tab also stops at regions that scroll, and outside the page.
+    for (let round = 0; round < 4; round++) {
+      const presses = (await left()).length
+      if (presses === 0) return
+      for (let i = 0; i < presses + 3; i++) await this.page.keyboard.press('Tab')
+    }
+    expect(await left()).toEqual([])
   }
 
   /** Counts requests whose "METHOD path" has this prefix. */

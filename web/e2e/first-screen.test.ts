@@ -78,6 +78,7 @@ test('keeps the focused field in view on a phone while the plan grows', async ()
   await values.fill('volume: other')
   await waitVisible(v.page.getByRole('list', { name: 'Data at risk' }))
   await v.expectInView(values)
+  await v.expectChangesBeforeForm()
 
   await v.go('/add')
   await v.textbox('Chart').fill(`${testbed.registry}example:1.2.0`)

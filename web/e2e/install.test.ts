@@ -45,6 +45,11 @@ async function previewAdd(v: Visitor, version: string, status = '1 input missing
   await waitVisible(v.page.getByText(status))
 }
 
+async function paste(v: Visitor, text: string): Promise<void> {
+  await v.editor('Document').fill(text)
+  await v.button('Import').click()
+}
+
 async function waitInstalled(v: Visitor): Promise<void> {
   await waitVisible(v.heading(name))
   await waitVisible(v.page.getByText('Ready and registered'))
@@ -169,6 +174,44 @@ test('leaves the addon unchanged if the user types Replicas 0 and walks away', a
   )
 })
 
+test('loses no edit to an import, a reload or a failed request', async () => {
+  const v = await visit()
+  await v.signIn('admin', `/addon/${name}/values`)
+  const replicas = await v.input('worker.replicas')
+  await v.unfold('Import a values file')
+  await replicas.fill('x')
+  await paste(v, 'worker: {replicas: 3}')
+  await expect.poll(() => replicas.inputValue()).toBe('3')
+
+  // The field is edited while the check of a document is held.
+  const edited = Promise.withResolvers<void>()
+  await v.page.route('**/api/portal/**', async (route) => {
+    if (route.request().postData()?.includes('"pasted"')) await edited.promise
+    await route.continue()
+  })
+  await paste(v, 'worker: {logLevel: warn}')
+  await replicas.fill('2')
+  await waitVisible(v.page.getByText('replicas: 1 → 2'))
+  edited.resolve()
+  await waitVisible(v.page.getByText('Values: worker.logLevel'))
+  await v.enabledButton('Apply changes')
+  expect(await replicas.inputValue()).toBe('2')
+  await v.page.unrouteAll()
+
+  const asked = v.page.waitForEvent('dialog')
+  await v.page.evaluate(() => void setTimeout(() => location.reload()))
+  await (await asked).dismiss()
+  expect(await replicas.inputValue()).toBe('2')
+
+  const apply = await v.enabledButton('Apply changes')
+  await v.context.setOffline(true)
+  await apply.click()
+  const error = v.page.getByRole('main').getByText('The server did not respond')
+  await waitVisible(error)
+  await v.enabledButton('Apply changes')
+  expect([await error.count(), await replicas.inputValue()]).toEqual([1, '2'])
+})
+
 test('reports an upgrade to a missing version', async () => {
   const v = await visit()
   await v.signIn('admin', `/addon/${name}/upgrade`)
@@ -252,7 +295,9 @@ test('confirms removal and keeps values on request', async () => {
     .getByRole('button', { name: `Actions for ${name}` })
     .click()
   await v.checkPage()
-  await v.link('Remove').click()
+  await v.page.keyboard.press('ArrowUp')
+  expect(await v.focused()).toBe('Remove')
+  await v.page.keyboard.press('Enter')
   await waitVisible(v.heading(`Remove ${name}`))
   await waitVisible(v.page.getByText(/PersistentVolumeClaim\/.*: its data may be deleted/))
   await waitVisible(v.page.getByText('data encrypted with them becomes unreadable'))
@@ -274,6 +319,24 @@ test('confirms removal and keeps values on request', async () => {
   await waitVisible(v.page.getByRole('row', { name: /Secret\/zaentrum-addon-example-/ }))
   await v.checkPage()
   await v.screenshot('kept')
+})
+
+test('merges a paste into a new addon’s edits, and asks before it replaces a kept key', async () => {
+  const v = await visit()
+  await previewAdd(v, '', 'Plan for example')
+  await (await v.input('worker.replicas')).fill('2')
+  await v.unfold('Import a values file')
+  await paste(v, 'worker: {logLevel: warn}')
+  await waitVisible(v.page.getByText('Values: worker.logLevel'))
+  await v.link('Add an addon').click()
+  await waitVisible(v.heading('Add an addon'))
+  await paste(v, 'config: {key: 0123456789abcdef0123456789abcdef}')
+  await v.button('Review plan').click()
+  const alert = 'the stored generated value is no longer used'
+  await waitVisible(v.page.getByRole('list', { name: 'Data at risk' }).getByText(alert))
+  expect(await (await v.input('worker.replicas')).inputValue()).toBe('2')
+  await (await v.enabledButton('Install')).click()
+  await waitVisible(v.page.getByRole('dialog').getByText(alert))
 })
 
 test('reuses a kept secret without being asked to', async () => {

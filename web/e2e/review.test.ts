@@ -143,15 +143,26 @@ test('reaches the older events and the access by keyboard', async () => {
   await v.expectInView(v.page.getByLabel('Access', { exact: true }))
 })
 
+test('shows the public paths under Change access, and their error in the closed section', async () => {
+  const v = await open('/addon/shop')
+  await v.link('Change access').click()
+  const paths = v.textbox('Public paths')
+  await waitVisible(paths)
+  expect(await paths.inputValue()).toBe('/api')
+  await paths.fill('/api/*')
+  const title = v.page.locator('summary', { hasText: 'Public paths and sign-in' })
+  await title.click()
+  await waitVisible(title.getByText('/api/* is not a path prefix'))
+  await v.screenshot('invalid-path')
+})
+
 test('shows an upgrade’s objects before the form on a phone', async () => {
   const v = await open('/addon/site/upgrade')
   await v.button('Review plan').click()
   await v.enabledButton('Upgrade')
   await checkLayouts(v, 'upgrade-plan')
   await v.page.setViewportSize(phone)
-  const objects = await v.page.getByRole('list', { name: 'Objects that change' }).boundingBox()
-  const form = await v.page.getByRole('region', { name: 'Inputs' }).boundingBox()
-  expect(objects?.y).toBeLessThan(form?.y ?? 0)
+  await v.expectChangesBeforeForm()
   await v.tabTo('inputs-rest')
 })
 

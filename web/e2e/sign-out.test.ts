@@ -152,3 +152,31 @@ test('the result of End all sign-ins names what remains, and offers Block', asyn
   await waitVisible(v.page.getByText('auditor is unblocked'))
   expect(await warning.count()).toBe(0)
 })
+
+test('Block names a password that was created after the dialog opened', async () => {
+  await zae('addon', 'upgrade', 'pad', '--passwords', '--yes', '--wait')
+  const person = await visit()
+  await person.signIn('viewer', '/home')
+  await person.button('Create a password').click()
+  await person.page.getByRole('combobox', { name: 'Application' }).selectOption('pad')
+  await person.textbox('Client').fill('laptop')
+
+  const v = await visit()
+  await v.signIn('admin', '/people')
+  await v.button('Manage viewer').click()
+  await waitVisible(v.button('Block'))
+  await person.button('Create').click()
+  await waitVisible(person.textbox('Password'))
+  await v.button('Block').click()
+  const dialog = v.page.getByRole('dialog', { name: 'Block viewer?' })
+  await waitVisible(dialog.getByText('Password laptop for pad'))
+  await dialog.getByRole('button', { name: 'Block' }).click()
+
+  // The result stays on its tab, and the audit log names the person.
+  await waitVisible(v.page.getByText('viewer is blocked'))
+  await v.button('Close').click()
+  await v.link('Audit').click()
+  await v.page.getByRole('searchbox').fill('viewer')
+  await waitVisible(v.page.getByRole('row', { name: /admin Block.* \S*viewer Done/ }))
+  expect(await v.page.getByText('viewer is blocked').count()).toBe(0)
+})

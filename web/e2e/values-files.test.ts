@@ -92,8 +92,14 @@ test('the page refuses and accepts the same files', async () => {
   // An edit of the right key does not excuse the wrong one.
   await v.editor('YAML or JSON').fill('worker: {replicas: 4}')
   await v.enabledButton('Apply changes')
-  await paste(v, 'worker: {replcas: 3}')
+  await paste(v, '# more workers\nworker:\n  replcas: 3\nauth: {tokenMode: jwt}')
   await waitVisible(suggestion(v, 'worker.replicas?'))
+  expect(await v.page.locator('.cm-error-line').allTextContents()).toEqual(['  replcas: 3'])
+  await v.screenshot('mistyped-key')
+
+  await paste(v, 'worker: {replicas: 4}')
+  await waitVisible(v.page.getByText('Nothing changed'))
+  expect(await v.button('Import').isDisabled()).toBe(true)
 
   await paste(v, 'smtpPassword: 012345\nweb: {auth: {signup: "false"}}')
   await waitVisible(v.page.getByText('Moved to secret inputs: smtpPassword'))
@@ -114,5 +120,12 @@ test('a new addon takes its secrets from the chart, and not from their names', a
   await paste(v, `{seed: '${testbed.canary}', auth: {tokenMode: jwt}}`)
   await v.button('Review plan').click()
   await waitVisible((await v.field('seed')).getByText('never shown'))
+  expect(await (await v.input('auth.tokenMode')).inputValue()).toBe('jwt')
+
+  // The same holds for a paste that names an existing addon.
+  await v.go('/add')
+  await paste(v, `{chart: '${chart}', values: {auth: {tokenMode: jwt}}}`)
+  await v.button('Review plan').click()
+  await v.link('Edit values').click()
   expect(await (await v.input('auth.tokenMode')).inputValue()).toBe('jwt')
 })
