@@ -184,7 +184,7 @@ test('loses no edit to an import, a reload or a failed request', async () => {
   await expect.poll(() => replicas.inputValue()).toBe('3')
 
   // The field is edited while the check of a document is held.
-  const edited = Promise.withResolvers<void>()
+  const edited = Promise.withResolvers<undefined>()
   await v.page.route('**/api/portal/**', async (route) => {
     if (route.request().postData()?.includes('"pasted"')) await edited.promise
     await route.continue()
@@ -192,7 +192,7 @@ test('loses no edit to an import, a reload or a failed request', async () => {
   await paste(v, 'worker: {logLevel: warn}')
   await replicas.fill('2')
   await waitVisible(v.page.getByText('replicas: 1 → 2'))
-  edited.resolve()
+  edited.resolve(undefined)
   await waitVisible(v.page.getByText('Values: worker.logLevel'))
   await v.enabledButton('Apply changes')
   expect(await replicas.inputValue()).toBe('2')

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { addonOf } from '../testing/corpus'
 import { guessSecrets, looksSecret, suspectedSecrets } from './secret-detection'
-import { parsePasted, type Pasted } from './pasted'
+import { lineOfValue, parsePasted, type Pasted } from './pasted'
 
 const ref = 'oci://ghcr.io/example/charts/example'
 
@@ -223,4 +223,15 @@ it.each([
   ['what JSON preserves', 'a: "7.40"\nb: 8080\nc: true\nd: null\npassword: hunter2\n', undefined],
 ])('keeps the text of unquoted scalars in %s', (_, text, written) => {
   expect(parseOk(text).written).toEqual(written)
+})
+
+it.each([
+  ['replcas: 1\nworker:\n  # more\n  replcas: 3', 4],
+  ['\ufeff---\r\nworker:\r\n  "replcas": 3', 3],
+  ['{\n"values": {\n"worker": {\n"replcas": 3}}}', 4],
+  ['kind: ZaentrumAddon\nspec:\n  chart: {ref: oci://example.org/a}\n  values:\n    worker: {replcas: 3}', 5],
+  ['base: &base {replcas: 3}\nworker: *base', 2],
+  ['other: 1', undefined],
+])('finds the line of worker.replcas in %j', (source, line) => {
+  expect(lineOfValue(source, ['worker', 'replcas'])).toBe(line)
 })

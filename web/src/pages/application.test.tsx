@@ -131,7 +131,7 @@ describe('the route of a new addon', () => {
     await fill('Public paths', '/v1, /api/*')
     await click('Install')
     await screen.findByText('Enter at least one role')
-    await screen.findByText(/\/api\/\* is not a path prefix/)
+    await screen.findByText(/\/api\/\* is not a path prefix/, { selector: '.field-error span' })
     expect(server.writes()).toEqual([])
     await fill('Roles', 'cn=readers,ou=groups\n editors \n')
     await fill('Public paths', '')
@@ -146,7 +146,7 @@ describe('the route of a new addon', () => {
   it('can offer OpenID Connect and let all requests through', async () => {
     await add()
     await fill('OpenID Connect callbacks', 'https://example.org/callback')
-    await screen.findByText(/is not a path such as/)
+    await screen.findByText(/is not a path such as/, { selector: '.field-error span' })
     await fill('OpenID Connect callbacks', '/callback, org.example:/done')
     fireEvent.click(screen.getByLabelText('Let all requests through'))
     await waitFor(() => plan().getByText('All requests, without sign-in'))
