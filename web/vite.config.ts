@@ -5,7 +5,7 @@ import { budget } from './budget.ts'
 // zae serve-api serves the page under this base path.
 export default defineConfig({
   base: '/portal/settings/addons/',
-  plugins: [react(), budget(150 * 1024)],
+  plugins: [react(), budget(124 * 1024)],
   build: {
     target: 'es2022',
     // The Content Security Policy forbids inline and data: assets.

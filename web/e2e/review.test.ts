@@ -166,7 +166,7 @@ test('shows an upgrade’s objects before the form on a phone', async () => {
   await v.tabTo('inputs-rest')
 })
 
-test('shows the updates among 100 addons with one key, and loads less than 160 kB', async () => {
+test('shows the updates among 100 addons with one key, and loads less than 135 kB', async () => {
   const listed = (await api('GET', '/addons')).body as { addons: { name: string }[] }
   const site = listed.addons.find((addon) => addon.name === 'site')
   const update = { version: '1.1.0', latest: '1.1.0', state: 'Available' }
@@ -196,7 +196,7 @@ test('shows the updates among 100 addons with one key, and loads less than 160 k
   })
   process.stderr.write(`measured: the first load transfers ${bytes} bytes\n`)
   expect(bytes).toBeGreaterThan(50_000)
-  expect(bytes).toBeLessThan(160_000)
+  expect(bytes).toBeLessThan(135_000)
 
   const height = async (name: string) => (await v.page.locator(`[data-name="${name}"]`).boundingBox())?.height
   expect(await height('addon-15')).toBe(await height('addon-1'))
