@@ -3461,6 +3461,12 @@ components:
       properties:
         hint:
           type: string
+        keys:
+          description: The keys that lead to the value, up to the first list. Omitted
+            if the problem is not about one value.
+          items:
+            type: string
+          type: array
         message:
           type: string
       required:
@@ -4185,6 +4191,12 @@ components:
           type: string
         detail:
           type: string
+        fieldMessages:
+          additionalProperties:
+            type: string
+          description: What is wrong with each of fields, by its path. If it is omitted,
+            detail applies to them.
+          type: object
         fields:
           description: The paths of the request's fields to correct, if they are known.
           items:
