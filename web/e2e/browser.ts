@@ -299,6 +299,15 @@ export class Visitor {
     await this.expectNoLeak()
   }
 
+  /** Checks a screen with axe in both themes, and by keyboard. It moves the focus. */
+  async checkScreen(): Promise<void> {
+    for (const colorScheme of ['dark', 'light'] as const) {
+      await this.page.emulateMedia({ colorScheme })
+      await this.expectAccessible()
+    }
+    await this.expectKeyboardAccess()
+  }
+
   /** Navigates with a full page load. */
   async go(path: string): Promise<void> {
     await this.page.goto(testbed.url + path)

@@ -318,6 +318,7 @@ test('confirms removal and keeps values on request', async () => {
   await v.link('Data kept by removed addons').click()
   await waitVisible(v.page.getByRole('row', { name: /Secret\/zaentrum-addon-example-/ }))
   await v.checkPage()
+  await v.checkScreen()
   await v.screenshot('kept')
 })
 

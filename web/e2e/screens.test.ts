@@ -21,6 +21,13 @@ spec: {managed: {instances: 3}}`
 const fleet = (size: number) => `
 apiVersion: templates.zaentrum.io/v1alpha1
 kind: Template
+metadata: {name: ship}
+spec:
+  parameters: [{name: name, required: true}]
+  gotemplate: "{apiVersion: v1, kind: ResourceQuota, metadata: {name: {{ .parameters.name }} }}"
+---
+apiVersion: templates.zaentrum.io/v1alpha1
+kind: Template
 metadata: {name: fleet}
 spec:
   gotemplate: |
@@ -30,8 +37,8 @@ spec:
     kind: TemplateInstance
     metadata: {name: ship-{{ . }}}
     spec:
-      templateRef: {name: tenant}
-      parameters: [{name: tenant, value: ship}, {name: sizes, value: {}}]
+      templateRef: {name: ship}
+      parameters: [{name: name, value: ship-{{ . }} }]
     {{- end }}
 ---
 apiVersion: templates.zaentrum.io/v1alpha1
@@ -53,7 +60,7 @@ async function zae(...args: string[]): Promise<void> {
 }
 
 beforeAll(async () => {
-  await apply(`${service}\n---${fleet(6)}`)
+  await apply(`${service}\n---${fleet(11)}`)
   await zae('service', 'status', 'postgres/ha', '--wait')
   await zae('addon', 'add', `${testbed.registry}example:1.2.0`, '--bind', 'database.url=postgres/ha', '--yes', '--wait')
 })
@@ -167,7 +174,7 @@ test('says how to cancel held deletions, and updates the children without a refr
   await waitVisible(v.page.getByText('To cancel them, restore the instance’s source'))
   await waitVisible(held)
   await v.screenshot('held-deletions')
-  await apply(fleet(6))
+  await apply(fleet(11))
   await expect.poll(() => held.or(v.page.locator('.notice')).count()).toBe(0)
 })
 
@@ -177,11 +184,7 @@ test('every screen passes axe in both themes, and works by keyboard', async () =
   for (const path of [...viewerScreens, ...adminScreens]) {
     await open(v, path)
     await v.screenshot(`screen${path.replaceAll('/', '-')}`)
-    for (const colorScheme of ['dark', 'light'] as const) {
-      await v.page.emulateMedia({ colorScheme })
-      await v.expectAccessible()
-    }
-    await v.expectKeyboardAccess()
+    await v.checkScreen()
   }
 })
 

@@ -42,17 +42,17 @@ export default function TokensPage() {
       <PageHeader
         title="API tokens"
         pageKey="tokens"
-        sub="Scripts pass a token in ZAE_TOKEN. It never has more rights than the admin who created it."
-      />
+        sub="Scripts pass a token in ZAE_TOKEN. It never has more permissions than the admin who created it."
+      >
+        {list.doc ? (
+          <Button variant="primary" icon="plus" onClick={() => setDialog('create')}>
+            Create a token
+          </Button>
+        ) : null}
+      </PageHeader>
       <Loaded from={list}>
         {({ tokens }) => (
-          <Card
-            foot={
-              <Button variant="primary" onClick={() => setDialog('create')}>
-                Create a token
-              </Button>
-            }
-          >
+          <Card>
             {tokens.length > 0 ? (
               <Table label="API tokens" rows={tokens} rowKey={(t) => t.id} columns={columns} />
             ) : (
