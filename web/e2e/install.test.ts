@@ -318,8 +318,8 @@ test('confirms removal and keeps values on request', async () => {
   await v.link('Data kept by removed addons').click()
   await waitVisible(v.page.getByRole('row', { name: /Secret\/zaentrum-addon-example-/ }))
   await v.checkPage()
-  await v.checkScreen()
   await v.screenshot('kept')
+  await v.checkScreen()
 })
 
 test('merges a paste into a new addon’s edits, and asks before it replaces a kept key', async () => {

@@ -140,7 +140,7 @@ function Objects({ doc }: { doc: TemplateInstance }) {
   if (!doc.appliedObjects) return null
   return (
     <Card title="Objects" foot={describeOmitted(doc.appliedObjectsOmitted, 'object')}>
-      <ul>
+      <ul className="list-plain mono">
         {doc.appliedObjects.map((name, i) => (
           <li key={i}>{sanitize(name)}</li>
         ))}
