@@ -308,7 +308,9 @@ func TestPage_ServicesAndTemplates(t *testing.T) {
 	h.must(h.StartFakePostgresOperator(t.Context()))
 	h.startTemplates()
 	h.browse("services.test.ts")
-	h.browse("screens.test.ts")
+	if tier.All() {
+		h.browse("screens.test.ts")
+	}
 }
 
 const feedsSchema = `{"type":"object","required":["database","admin"],"properties":{

@@ -103,7 +103,8 @@ async function open(v: Visitor, path: string): Promise<void> {
 }
 
 test('shows a viewer no control that changes anything', async () => {
-  const readOnly = /^(All|Needs attention|Updates|Check for updates|Open|View plan|Copy|Refresh|Older|Show )/
+  const readOnly =
+    /^(All|Needs attention|Updates|Suspended \d|Check for updates|Open|Status|View plan|Copy|Refresh|Older|Show )/
   const v = await visit()
   await v.signIn('auditor')
   for (const path of [...viewerScreens, ...adminScreens]) {
@@ -203,7 +204,7 @@ test('explains a pruned service, and brings it back with its settings', async ()
   await expect.poll(() => v.page.getByLabel('Instances').inputValue()).toBe('3')
   await v.page.getByLabel('Instances').fill('1')
   await v.button('Review plan').click()
-  await waitVisible(v.page.getByText('managed.instances: 3 → 1'))
+  await waitVisible(v.page.getByText('managed.instances differs from the pruned service: 3 → 1'))
 
   await zae('addon', 'remove', 'example', '--yes', '--wait')
   await kubectl(...deletion)
