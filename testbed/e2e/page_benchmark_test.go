@@ -23,6 +23,9 @@ func TestPage_Benchmark(t *testing.T) {
 		args = append(args, "--resolve", name+"="+serveDocs(t, map[string]string{"/.well-known/zaentrum-capability.json": manifest}))
 	}
 	h := newPageHarnessWith(t, oidc.Options{}, options{apps: true, serial: true, apiArgs: args})
+	controller, err := h.StartTemplates(h.ctx) // it also grants the API access to the instances
+	h.must(err)
+	h.must(controller.Process.Stop())
 	h.createWithStatus(h.copiesOfAddon(names[0], names[1:]))
 	h.createWithStatus(h.tenantInstances(1000))
 	h.browse("benchmark.test.ts")

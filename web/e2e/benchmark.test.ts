@@ -16,8 +16,12 @@ interface Content {
 /** Runs in the page. Returns the time since its load began, after the frame that shows the content. */
 async function shownAt({ selector, count }: Content): Promise<number> {
   const frame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))
-  do await frame()
-  while (document.querySelectorAll(selector).length !== count)
+  const found = () => document.querySelectorAll(selector).length
+  const deadline = performance.now() + 30_000
+  while (found() !== count) {
+    if (performance.now() > deadline) throw new Error(`got ${found()} of ${selector}, want ${count}`)
+    await frame()
+  }
   await frame()
   return performance.now()
 }
