@@ -246,5 +246,4 @@ soak: testbed bin/zae ## run random changes and faults; MINUTES=30, SEED=n
 fuzz: ## run each fuzz target; FUZZTIME=1m, RUN=Pattern
 	hack/fuzz '$(or $(FUZZTIME),1m)' '$(or $(RUN),.)'
 
-include hack/make/release.mk
-include hack/make/measure.mk
+include hack/make/release.mk hack/make/measure.mk hack/make/docs.mk
