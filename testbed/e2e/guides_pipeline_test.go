@@ -34,9 +34,10 @@ var pipelineGuide = guide{
 	},
 }
 
+// checkStaging uses kubectl, because get cannot read the demo's cluster.
 func checkStaging(s *shell, _ string) {
-	s.must(wait.Equal(s.get("cm/shop-staging", ".data.BANNER"), "Staging"))
-	s.must(wait.Equal(s.get("cm/shop", ".data.BANNER"), "Winter sale"))
+	s.must(wait.Equal(s.kubectl("get", "cm/shop-staging", "-o", "jsonpath={.data.BANNER}"), "Staging"))
+	s.must(wait.Equal(s.kubectl("get", "cm/shop", "-o", "jsonpath={.data.BANNER}"), "Winter sale"))
 }
 
 // runsShop checks that the Deployment has an image when the command exits, and waits until no pod has another one.
