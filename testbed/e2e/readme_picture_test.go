@@ -23,8 +23,9 @@ const (
 	pictureRows    = 40 // as in package pty
 )
 
-// variesInPicture matches the chart's digest and the durations.
-var variesInPicture = regexp.MustCompile(`sha256:[0-9a-f…]+|\b(\d+[hms])+\b`)
+// variesInPicture matches what depends on the run: the chart's digest, durations, a row that only a slow server causes,
+// and the coordinates that this row shifts.
+var variesInPicture = regexp.MustCompile(`sha256:[0-9a-f…]+|\b(\d+[hms])+\b|<text .*applying ….*\n| (y|height|viewBox)="[\d ]+"`)
 
 // With -update, as in "make readme-picture", the test writes the picture.
 func TestReadme_PictureIsCurrent(t *testing.T) {
@@ -41,7 +42,7 @@ func TestReadme_PictureIsCurrent(t *testing.T) {
 	}
 
 	stored := readPage(t, readmePicture)
-	if variesInPicture.ReplaceAllString(stored, "*") != variesInPicture.ReplaceAllString(picture, "*") {
+	if variesInPicture.ReplaceAllString(stored, "") != variesInPicture.ReplaceAllString(picture, "") {
 		t.Errorf("%s is out of date; run make readme-picture. The terminal shows:\n%s", readmePicture, screen)
 	}
 }
