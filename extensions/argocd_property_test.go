@@ -34,7 +34,7 @@ func (m argoModel) generate(random *rand.Rand) (input string, want map[string]st
 	tenants, prefix := []string{"a", "a-b", "ab", "no", "1e3", "project"}, pick("kube-", "a", "team")
 	docs := []string{argoConfig("{privileged: {groups: [admins], namespaces: [^" + prefix + ", -prod$]}}")}
 	allowed := map[string][]string{}
-	for _, name := range strings.Fields("007 a a-prod argocd b-prod-2 kube-system multi-tenant-operator my-kube-x null team-1 zaentrum") {
+	for name := range strings.FieldsSeq("007 a a-prod argocd b-prod-2 kube-system multi-tenant-operator my-kube-x null team-1 zaentrum") {
 		owner := pick(pick(tenants...), pick(tenants...), pick(tenants...), pick("", "A", "unknown"))
 		docs = append(docs, argoNamespace(name, owner))
 		reserved := name == home || name == "multi-tenant-operator" || (name == "argocd" && !m.controlPlane)

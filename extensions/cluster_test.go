@@ -69,9 +69,7 @@ func (c *cluster) startController() {
 	done := make(chan error, 1)
 	go func() {
 		done <- controller.Run(c.Context(), controller.Options{
-			Options: operator.Options{
-				Config: config, MetricsAddr: "0", ProbeAddr: "0", SkipNameValidation: true, Log: telemetry.NewLog(io.Discard, false),
-			},
+			Config: config, MetricsAddr: "0", ProbeAddr: "0", SkipNameValidation: true, Log: telemetry.NewLog(io.Discard, false),
 			Namespace: home, Renderer: renderer, MaxRetryDelay: time.Second,
 			Telemetry: telemetry.NewTemplates(func() registry.Stats { return registry.Stats{} }, renderer.Workers.Stats),
 			Webhook:   listener, WebhookURL: &url.URL{Scheme: "https", Host: listener.Addr().String()},

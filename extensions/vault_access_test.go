@@ -8,7 +8,6 @@ import (
 
 	authenticationv1 "k8s.io/api/authentication/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -53,7 +52,7 @@ tenantValues: {sso: {issuer: %q, caCert: %q}, kubernetes: {host: %q, caCert: %q}
 func (c vaultCluster) token(namespace, name string) string {
 	c.Helper()
 	var request authenticationv1.TokenRequest
-	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+	account := &corev1.ServiceAccount{Namespace: namespace, Name: name}
 	check(c, c.admin.SubResource("token").Create(c.Context(), account, &request))
 	return request.Status.Token
 }

@@ -114,7 +114,7 @@ func TestBed(t *testing.T) {
 
 func testProxy(t *testing.T, b *Bed, client kubernetes.Interface) {
 	ns := namespace(t, client)
-	if _, err := client.CoreV1().ServiceAccounts(ns).Create(t.Context(), &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Name: "proxied"}}, metav1.CreateOptions{}); err != nil {
+	if _, err := client.CoreV1().ServiceAccounts(ns).Create(t.Context(), &corev1.ServiceAccount{Name: "proxied"}, metav1.CreateOptions{}); err != nil {
 		t.Fatal(err)
 	}
 	kubeconfig, err := b.KubeconfigFor(t.Context(), ns, "proxied")
@@ -167,7 +167,7 @@ func testProxy(t *testing.T, b *Bed, client kubernetes.Interface) {
 func testRollout(t *testing.T, _ *Bed, client kubernetes.Interface) {
 	ns := namespace(t, client)
 	claim := &corev1.PersistentVolumeClaim{
-		ObjectMeta: metav1.ObjectMeta{Name: "data"},
+		Name: "data",
 		Spec: corev1.PersistentVolumeClaimSpec{
 			AccessModes: []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce},
 			Resources:   corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{"storage": resource.MustParse("1Gi")}},
@@ -178,9 +178,8 @@ func testRollout(t *testing.T, _ *Bed, client kubernetes.Interface) {
 	}
 	d := deployment("web", 3, "")
 	d.Spec.Template.Spec.InitContainers = []corev1.Container{{Name: "init", Image: "init:1"}}
-	d.Spec.Template.Spec.Volumes = []corev1.Volume{{Name: "data", VolumeSource: corev1.VolumeSource{
-		PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: "data"},
-	}}}
+	d.Spec.Template.Spec.Volumes = []corev1.Volume{{Name: "data",
+		PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: "data"}}}
 	create(t, client, ns, d)
 	wait.For(t, "the Deployment is available", func() error {
 		d, err := client.AppsV1().Deployments(ns).Get(t.Context(), "web", metav1.GetOptions{})
@@ -201,8 +200,8 @@ func testJobs(t *testing.T, _ *Bed, client kubernetes.Interface) {
 	for name, fault := range map[string]string{"good": "", "bad": FaultFail} {
 		none := int32(0)
 		job := &batchv1.Job{
-			ObjectMeta: metav1.ObjectMeta{Name: name},
-			Spec:       batchv1.JobSpec{BackoffLimit: &none, Template: podTemplate(name, fault)},
+			Name: name,
+			Spec: batchv1.JobSpec{BackoffLimit: &none, Template: podTemplate(name, fault)},
 		}
 		job.Spec.Template.Spec.RestartPolicy = corev1.RestartPolicyNever
 		if _, err := client.BatchV1().Jobs(ns).Create(t.Context(), job, metav1.CreateOptions{}); err != nil {
@@ -301,7 +300,7 @@ func testNamespaceDeletion(t *testing.T, _ *Bed, client kubernetes.Interface) {
 
 func testKubeconfigFor(t *testing.T, b *Bed, client kubernetes.Interface) {
 	ns := namespace(t, client)
-	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Name: "robot"}}
+	account := &corev1.ServiceAccount{Name: "robot"}
 	if _, err := client.CoreV1().ServiceAccounts(ns).Create(t.Context(), account, metav1.CreateOptions{}); err != nil {
 		t.Fatal(err)
 	}
@@ -330,7 +329,7 @@ func testKubeconfigFor(t *testing.T, b *Bed, client kubernetes.Interface) {
 
 func testAuditLog(t *testing.T, b *Bed, client kubernetes.Interface) {
 	ns := namespace(t, client)
-	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "s"}, StringData: map[string]string{"k": "hunter2hunter2"}}
+	secret := &corev1.Secret{Name: "s", StringData: map[string]string{"k": "hunter2hunter2"}}
 	if _, err := client.CoreV1().Secrets(ns).Create(t.Context(), secret, metav1.CreateOptions{}); err != nil {
 		t.Fatal(err)
 	}
@@ -498,7 +497,7 @@ func must(t *testing.T, err error) {
 func namespace(t *testing.T, client kubernetes.Interface) string {
 	t.Helper()
 	ns, err := client.CoreV1().Namespaces().Create(t.Context(), &corev1.Namespace{
-		ObjectMeta: metav1.ObjectMeta{GenerateName: "test-"},
+		GenerateName: "test-",
 	}, metav1.CreateOptions{})
 	if err != nil {
 		t.Fatal(err)
@@ -508,8 +507,8 @@ func namespace(t *testing.T, client kubernetes.Interface) string {
 
 func podTemplate(app, fault string) corev1.PodTemplateSpec {
 	p := corev1.PodTemplateSpec{
-		ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{"app": app}},
-		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "main", Image: "main:1"}}},
+		Labels: map[string]string{"app": app},
+		Spec:   corev1.PodSpec{Containers: []corev1.Container{{Name: "main", Image: "main:1"}}},
 	}
 	if fault != "" {
 		p.Annotations = map[string]string{FaultAnnotation: fault}
@@ -519,7 +518,7 @@ func podTemplate(app, fault string) corev1.PodTemplateSpec {
 
 func deployment(name string, replicas int32, fault string) *appsv1.Deployment {
 	return &appsv1.Deployment{
-		ObjectMeta: metav1.ObjectMeta{Name: name},
+		Name: name,
 		Spec: appsv1.DeploymentSpec{
 			Replicas: &replicas,
 			Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"app": name}},

@@ -27,7 +27,7 @@ func TestBuild_SelectsSource(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
-			for _, file := range strings.Fields("etcd kwok " + tc.supplied + " " + tc.tool) {
+			for file := range strings.FieldsSeq("etcd kwok " + tc.supplied + " " + tc.tool) {
 				must(t, os.WriteFile(filepath.Join(dir, file), []byte(fakeConda), 0o755))
 			}
 			t.Setenv("PATH", dir)

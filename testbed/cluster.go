@@ -72,10 +72,8 @@ func (b *Bed) populateCluster(ctx context.Context, nodes int) error {
 	}
 	binding := storagev1.VolumeBindingImmediate
 	if _, err := client.StorageV1().StorageClasses().Create(ctx, &storagev1.StorageClass{
-		ObjectMeta: metav1.ObjectMeta{
-			Name:        "testbed",
-			Annotations: map[string]string{"storageclass.kubernetes.io/is-default-class": "true"},
-		},
+		Name:              "testbed",
+		Annotations:       map[string]string{"storageclass.kubernetes.io/is-default-class": "true"},
 		Provisioner:       "testbed.zaentrum.io/volumes",
 		VolumeBindingMode: &binding,
 	}, metav1.CreateOptions{}); err != nil {
@@ -152,13 +150,11 @@ func node(i int) *corev1.Node {
 		corev1.ResourcePods:             resource.MustParse("1000"),
 	}
 	return &corev1.Node{
-		ObjectMeta: metav1.ObjectMeta{
-			Name: name,
-			Labels: map[string]string{
-				corev1.LabelHostname:   name,
-				corev1.LabelOSStable:   "linux",
-				corev1.LabelArchStable: "amd64",
-			},
+		Name: name,
+		Labels: map[string]string{
+			corev1.LabelHostname:   name,
+			corev1.LabelOSStable:   "linux",
+			corev1.LabelArchStable: "amd64",
 		},
 		Status: corev1.NodeStatus{
 			Capacity:    capacity,

@@ -33,8 +33,8 @@ func TestSummary_CountsFailedPackagesAndRanksTests(t *testing.T) {
 	r.add(event{testID: testID{"a", "TestSlow"}, Action: "output", Output: " a_test.go:1: ran for 2 s, excluding the wait for a slot\n"})
 	r.add(event{testID: testID{"a", "TestSlow"}, Action: "pass", Elapsed: 200})
 	r.add(event{testID: testID{"a", "TestSlower"}, Action: "fail", Elapsed: 30})
-	r.add(event{testID: testID{Package: "a"}, Action: "fail", Elapsed: 33})
-	r.add(event{testID: testID{Package: "b"}, Action: "fail"})
+	r.add(event{Package: "a", Action: "fail", Elapsed: 33})
+	r.add(event{Package: "b", Action: "fail"})
 	r.summarize()
 	const want = `slowest:  30s a.TestSlower
 slowest:   2s a.TestSlow

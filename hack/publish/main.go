@@ -81,7 +81,7 @@ func combine(archives []string) (index v1.ImageIndex, version string, _ error) {
 			return nil, "", fmt.Errorf("%s has version %s, but %s has %s", path, own, archives[0], version)
 		}
 		version = own
-		index = mutate.AppendManifests(index, mutate.IndexAddendum{Add: image, Descriptor: v1.Descriptor{Platform: config.Platform()}})
+		index = mutate.AppendManifests(index, mutate.IndexAddendum{Add: image, Platform: config.Platform()})
 	}
 	return index, version, nil
 }

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
@@ -95,12 +94,10 @@ func StoredObject(namespace, addon string, src v1alpha1.ChartSource, archive []b
 		return nil, fault.New(fault.Digest, "chart %s does not match digest %s (got %s)", DisplayRef(src.Ref), src.Digest, got)
 	}
 	return &corev1.ConfigMap{
-		TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"},
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: namespace,
-			Name:      StoredName(addon, src),
-			Labels:    map[string]string{v1alpha1.LabelAddon: addon, LabelStored: "true"},
-		},
+		APIVersion: "v1", Kind: "ConfigMap",
+		Namespace:  namespace,
+		Name:       StoredName(addon, src),
+		Labels:     map[string]string{v1alpha1.LabelAddon: addon, LabelStored: "true"},
 		Immutable:  new(true),
 		BinaryData: map[string][]byte{StoredKey: archive},
 	}, nil

@@ -107,15 +107,13 @@ func writeError(w http.ResponseWriter, r *http.Request, err error) {
 // resource returns the ZaentrumAddon that the addon stands for.
 func (a *fakeAddon) resource() *v1alpha1.ZaentrumAddon {
 	return &v1alpha1.ZaentrumAddon{
-		TypeMeta: metav1.TypeMeta{APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.KindZaentrumAddon},
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace:       fakeNamespace,
-			Name:            a.Name,
-			UID:             types.UID("uid-" + a.Name),
-			ResourceVersion: strconv.FormatInt(a.Generation, 10),
-			Generation:      a.Generation,
-			Annotations:     a.annotations,
-		},
+		APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.KindZaentrumAddon,
+		Namespace:       fakeNamespace,
+		Name:            a.Name,
+		UID:             types.UID("uid-" + a.Name),
+		ResourceVersion: strconv.FormatInt(a.Generation, 10),
+		Generation:      a.Generation,
+		Annotations:     a.annotations,
 		Spec: v1alpha1.ZaentrumAddonSpec{
 			Chart:      v1alpha1.ChartSource(a.Chart),
 			Values:     encodeValues(a.Values),
@@ -196,7 +194,7 @@ func (p *fakePortal) propose(ctx context.Context, req apitype.PreviewRequest, se
 		return nil, false, err
 	}
 
-	next := &fakeAddon{AddonChart: apitype.AddonChart{Name: proposed.Name, Components: []v1alpha1.Component{}}}
+	next := &fakeAddon{Name: proposed.Name, Components: []v1alpha1.Component{}}
 	if stored := p.chartAddon(proposed.Name); stored != nil {
 		*next = *stored
 	}

@@ -89,9 +89,9 @@ func BenchmarkComplete(b *testing.B) {
 	defer p.close()
 	for i := range 500 {
 		name := fmt.Sprintf("addon-%03d", i)
-		p.addons[name] = &fakeAddon{AddonChart: apitype.AddonChart{
+		p.addons[name] = &fakeAddon{
 			Name: name, Chart: apitype.Chart{Ref: "oci://ghcr.io/example/charts/example", Version: "1.2.0"}, Phase: v1alpha1.PhaseReady,
-		}}
+		}
 	}
 	for what, mode := range map[string]string{"500-addons": "", "no-answer": "hang"} {
 		b.Run(what, func(b *testing.B) {

@@ -131,7 +131,7 @@ type Fault struct {
 	// FieldMessages has, by path, what is wrong with each of Fields; optional.
 	FieldMessages map[string]string
 
-	cause    error    // for errors.Is and errors.As only; its text is never shown
+	cause error // for errors.Is and errors.As only; its text is never shown
 }
 
 // Position is a place in a file. Each part is optional.
@@ -199,8 +199,7 @@ func From(err error) *Fault {
 	if err == nil {
 		return nil
 	}
-	var f *Fault
-	if errors.As(err, &f) {
+	if f, ok := errors.AsType[*Fault](err); ok {
 		if text := err.Error(); text != f.Message { // keep the context added by wrapping
 			g := *f
 			g.Message = text

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -61,7 +62,7 @@ func TestCheck_MinimizesInputs(t *testing.T) {
 			t.Parallel()
 			found, _ := scan(t, pool, map[string]string{"values.schema.json": schemaOf(tc.properties), "values.yaml": tc.values, "templates/more.yaml": pod(tc.condition)}, lint.Options{})
 			with := ""
-			for _, line := range strings.Split(found, "\n") {
+			for line := range strings.SplitSeq(found, "\n") {
 				if rest, ok := strings.CutPrefix(line, behindPod+" (with "); ok {
 					with, _, _ = strings.Cut(strings.TrimSuffix(rest, ")"), "; in ")
 				}
@@ -140,9 +141,7 @@ func TestCheck_InvalidDefaults(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			files := map[string]string{"values.schema.json": tc.schema, "values.yaml": tc.values, "templates/more.yaml": pod(".Values.live")}
-			for file, text := range tc.more {
-				files[file] = text
-			}
+			maps.Copy(files, tc.more)
 			found, _ := scan(t, pool, files, lint.Options{})
 			if !strings.Contains(found, tc.want+"\n") || strings.Count(found, "default-refused") != 1 {
 				t.Errorf("no %s:\n%s", tc.want, found)
@@ -317,7 +316,7 @@ func TestCheck_Findings(t *testing.T) {
 			t.Parallel()
 			found, _ := scan(t, pool, tc.files, lint.Options{})
 			var got []string
-			for _, line := range strings.Split(strings.TrimSpace(found), "\n") {
+			for line := range strings.SplitSeq(strings.TrimSpace(found), "\n") {
 				if line != "" && !strings.Contains(line, " input-unused ") {
 					got = append(got, numbersIn.ReplaceAllString(line, "-NUMBER:"))
 				}

@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"zaentrum.io/zae/internal/lint/explore"
-	"zaentrum.io/zae/internal/lint/report"
 )
 
 // Scenarios 1 to 3 set a, 4 and 5 set b, and 6 sets both.
@@ -25,7 +24,7 @@ func TestMergeEntries(t *testing.T) {
 		return out
 	}
 	of := func(rule, object, path, message string, line int, scenarios ...int) entry {
-		return entry{Finding: report.Finding{Rule: rule, File: "templates/x.yaml", Line: line, Object: object, Path: path, Message: message}, scenarios: scenarios}
+		return entry{Rule: rule, File: "templates/x.yaml", Line: line, Object: object, Path: path, Message: message, scenarios: scenarios}
 	}
 	for name, tc := range map[string]struct {
 		all  []entry

@@ -1,6 +1,7 @@
 package lint_test
 
 import (
+	"maps"
 	"strings"
 	"testing"
 
@@ -22,9 +23,7 @@ func TestCheck_ValueUsage(t *testing.T) {
 	pool := newPool(t)
 	inner := func(files map[string]string) map[string]string {
 		out := map[string]string{"charts/inner/Chart.yaml": "apiVersion: v2\nname: inner\nversion: 1.0.0\n"}
-		for name, text := range files {
-			out[name] = text
-		}
+		maps.Copy(out, files)
 		if out["Chart.yaml"] == "" {
 			out["Chart.yaml"] = tinyChart("dependencies:\n- {name: inner, version: 1.0.0}\n")
 		}

@@ -98,7 +98,7 @@ func (r *eventRecorder) Eventf(regarding, related runtime.Object, kind, reason, 
 	}
 
 	event := &eventsv1.Event{
-		ObjectMeta:          metav1.ObjectMeta{Namespace: cmp.Or(about.Namespace, metav1.NamespaceDefault)},
+		Namespace:           cmp.Or(about.Namespace, metav1.NamespaceDefault),
 		ReportingController: r.source,
 		ReportingInstance:   r.instance,
 		Regarding:           *about,

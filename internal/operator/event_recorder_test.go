@@ -13,7 +13,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	eventsv1 "k8s.io/api/events/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/events"
 )
 
@@ -52,7 +51,7 @@ func (s *sink) Create(ctx context.Context, e *eventsv1.Event) (*eventsv1.Event, 
 
 // record records events that differ only in their notes, and returns the recorder.
 func (s *sink) record(notes ...string) *eventRecorder {
-	about := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "zaentrum", Name: "example"}}
+	about := &corev1.ConfigMap{Namespace: "zaentrum", Name: "example"}
 	r := recorderFor(s, "test", slog.New(slog.DiscardHandler))
 	for _, note := range notes {
 		r.Eventf(about, nil, corev1.EventTypeNormal, "DataDeleted", "Reconcile", "%s", note)

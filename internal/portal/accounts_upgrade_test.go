@@ -18,7 +18,6 @@ import (
 	"github.com/pressly/goose/v3"
 	"golang.org/x/crypto/bcrypt"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/internal/addon/route"
 	"zaentrum.io/zae/internal/apitype"
@@ -98,7 +97,7 @@ func TestAccounts_RestoreAtAnotherDomain(t *testing.T) {
 		{"iss":"https://id.second.example.org","sub":%[3]q,"name":"kim","named":3}]`, kim.UserID, h.devAccount().Subject(), kim.Subject())
 	h.must(w.Close())
 	h.must(h.cluster.Create(t.Context(), &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "zae-people-restored"}, BinaryData: map[string][]byte{"a": saved.Bytes()},
+		Namespace: h.namespace, Name: "zae-people-restored", BinaryData: map[string][]byte{"a": saved.Bytes()},
 	}))
 	h.setRoute("notes", oidcRoute(), true)
 	for range 2 { // every start merges the backup again
@@ -123,7 +122,7 @@ func TestReleasedPeople_Restore(t *testing.T) {
 	var released releasedPeople
 	h.must(json.Unmarshal(h.readReleased("2146646c", "people-sqlite.json"), &released))
 	h.must(h.cluster.Create(t.Context(), &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "zae-people-restored"}, BinaryData: released.Backup,
+		Namespace: h.namespace, Name: "zae-people-restored", BinaryData: released.Backup,
 	}))
 	h = h.restarted(h.withDex)
 	for _, p := range released.People {
@@ -168,7 +167,7 @@ func TestAccounts_RestoredPasswordsBypassConfigMaps(t *testing.T) {
 		t.Error("the password works before the blocks are restored")
 	}
 	h.must(h.cluster.Create(t.Context(), &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "zae-people-restored"}, BinaryData: map[string][]byte{"a": public},
+		Namespace: h.namespace, Name: "zae-people-restored", BinaryData: map[string][]byte{"a": public},
 	}))
 	h.setRoute("notes", oidcRoute(), true)
 	h.eventually("the password", signIn)

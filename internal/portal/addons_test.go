@@ -414,8 +414,8 @@ func TestDelete(t *testing.T) {
 			t.Parallel()
 			b := newFixture(t)
 			a := &v1alpha1.ZaentrumAddon{
-				ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: "example", Finalizers: []string{"example.org/hold"}},
-				Spec:       v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()},
+				Namespace: b.namespace, Name: "example", Finalizers: []string{"example.org/hold"},
+				Spec: v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()},
 			}
 			if tc.was == "true" {
 				a.Finalizers = append(a.Finalizers, v1alpha1.FinalizerValues)

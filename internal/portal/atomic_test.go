@@ -21,7 +21,7 @@ func (b *fixture) readStoredValues(name string) {
 	b.t.Helper()
 	raw := []byte(`{"stored":true}`)
 	stored := &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Namespace: b.addon(name).Namespace, Name: v1alpha1.ValuesObjectPrefix(name) + "revision-0"},
+		Namespace: b.addon(name).Namespace, Name: v1alpha1.ValuesObjectPrefix(name) + "revision-0",
 		BinaryData: map[string][]byte{v1alpha1.RevisionValuesKey: values.Compress(raw)[0]},
 	}
 	b.must(b.cluster.Create(b.t.Context(), stored))

@@ -127,7 +127,7 @@ func TestAudit_LifecycleOmitsValues(t *testing.T) {
 		return apitype.AuditEntry{
 			Subject: "5f0c", Client: "zae", User: "admin", Verb: verb, Action: actions[verb], Addon: "example", Target: "example",
 			Outcome: outcome, Code: code, Status: status,
-			AuditChanges: apitype.AuditChanges{Before: before, After: after, Changed: changed},
+			Before: before, After: after, Changed: changed,
 		}
 	}
 	want := []apitype.AuditEntry{

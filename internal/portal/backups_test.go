@@ -18,7 +18,7 @@ const backupSettings = `"backup":{"destination":"s3://bucket","secretName":"s3"}
 func (b *fixture) createArchive(name string, backedUp, closed time.Time) {
 	b.t.Helper()
 	archive := &servicesv1.PostgresArchive{
-		ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: name},
+		Namespace: b.namespace, Name: name,
 		Spec: servicesv1.ArchiveSpec{
 			ObjectStorage: servicesv1.ObjectStorage{Destination: "s3://bucket", SecretName: "s3"},
 			Service:       "main", Cluster: "main", Version: "17.5", Storage: "5Gi",

@@ -3,6 +3,7 @@ package portal_test
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"net/http"
 	"net/netip"
 	"slices"
@@ -223,9 +224,7 @@ func TestHost_ResponseStaysOnItsHost(t *testing.T) {
 		"X-Accel-Buffering": {"no"},
 	}
 	h.app.with(func(w http.ResponseWriter, r *http.Request) {
-		for name, values := range sent {
-			w.Header()[name] = values
-		}
+		maps.Copy(w.Header(), sent)
 		w.WriteHeader(http.StatusEarlyHints)
 		if r.Header.Get("Upgrade") != "" {
 			w.Header().Set("Connection", "Upgrade")

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"net"
 	"net/http"
 	"net/url"
@@ -66,9 +67,7 @@ func (h *hostFixture) install(name string, annotations map[string]string) {
 	h.setStatus(name, func(a *v1alpha1.ZaentrumAddon) {
 		running(a)
 		a.Status.Route = &v1alpha1.RouteStatus{Route: route}
-		for key, value := range annotations {
-			a.Status.Plan.Chart.Annotations[key] = value
-		}
+		maps.Copy(a.Status.Plan.Chart.Annotations, annotations)
 	})
 	h.waitForRegistration(name, true, "")
 	h.onBoth("the public path of "+name, func(b *fixture) error { return b.visit(name, "GET", "/v1").wantStatus(http.StatusOK) })

@@ -18,7 +18,6 @@ import (
 	"github.com/go-jose/go-jose/v4"
 	"github.com/go-jose/go-jose/v4/jwt"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/route"
@@ -329,7 +328,7 @@ func TestOIDC_ClaimsAndKey(t *testing.T) {
 	_, err := h.restarted(func(*portal.Options) {}).verifyIDToken(tokens.ID)
 	h.must(err)
 
-	h.must(h.cluster.Delete(t.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "zae-oidc"}}))
+	h.must(h.cluster.Delete(t.Context(), &corev1.ConfigMap{Namespace: h.namespace, Name: "zae-oidc"}))
 	h.onBoth("a new key", func(b *fixture) error {
 		b.expireCaches()
 		if _, err := b.verifyIDToken(tokens.ID); err == nil {

@@ -83,7 +83,7 @@ func TestHistory_NewestFirst(t *testing.T) {
 func (b *fixture) event(name, reason, controller string, about *v1alpha1.ZaentrumAddon, at time.Time) {
 	b.t.Helper()
 	b.must(b.cluster.Create(b.t.Context(), &eventsv1.Event{
-		ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: name}, EventTime: metav1.NewMicroTime(at), Type: corev1.EventTypeNormal,
+		Namespace: b.namespace, Name: name, EventTime: metav1.NewMicroTime(at), Type: corev1.EventTypeNormal,
 		ReportingController: controller, ReportingInstance: "one", Action: "Reconcile", Reason: reason, Note: "note of " + name,
 		Regarding: corev1.ObjectReference{APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.KindZaentrumAddon, Namespace: b.namespace, Name: about.Name, UID: about.UID},
 	}))
@@ -164,7 +164,7 @@ func TestCheck_ReportsComponents(t *testing.T) {
 
 	// The operator check follows its Lease.
 	lease := &coordinationv1.Lease{
-		ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: "zae-operator"},
+		Namespace: b.namespace, Name: "zae-operator",
 		Spec: coordinationv1.LeaseSpec{
 			HolderIdentity: new("one"), LeaseDurationSeconds: new(int32(90)), RenewTime: new(metav1.NewMicroTime(time.Now().Add(-5 * time.Second))),
 		},

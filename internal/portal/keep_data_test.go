@@ -28,11 +28,9 @@ func TestDelete_KeepData(t *testing.T) {
 		"override":   {query: "?keepData=false", annotation: "true"},
 	} {
 		b.must(b.cluster.Create(t.Context(), &v1alpha1.ZaentrumAddon{
-			ObjectMeta: metav1.ObjectMeta{
-				Namespace: b.namespace, Name: name, Finalizers: []string{"example.org/hold"},
-				Annotations: map[string]string{v1alpha1.AnnotationKeepData: tc.annotation},
-			},
-			Spec: v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()},
+			Namespace: b.namespace, Name: name, Finalizers: []string{"example.org/hold"},
+			Annotations: map[string]string{v1alpha1.AnnotationKeepData: tc.annotation},
+			Spec:        v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()},
 		}))
 		var removal apitype.Removal
 		b.expect(http.MethodGet, chartPath(name)+"/removal", nil, http.StatusOK, &removal)
@@ -108,12 +106,10 @@ func TestGet_NamesProtectedClaims(t *testing.T) {
 		"run: kubectl delete -n " + b.namespace + " pvc old"
 	for name, keep := range map[string]bool{"kept": true, "pruned": false} {
 		b.must(b.cluster.Create(t.Context(), &v1alpha1.ZaentrumAddon{
-			ObjectMeta: metav1.ObjectMeta{
-				Namespace:   b.namespace,
-				Name:        name,
-				Annotations: map[string]string{v1alpha1.AnnotationKeepData: strconv.FormatBool(keep)},
-			},
-			Spec: v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()},
+			Namespace:   b.namespace,
+			Name:        name,
+			Annotations: map[string]string{v1alpha1.AnnotationKeepData: strconv.FormatBool(keep)},
+			Spec:        v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()},
 		}))
 		b.setStatus(name, func(a *v1alpha1.ZaentrumAddon) {
 			a.Status.PendingPrune = []v1alpha1.ObjectRef{claim, {Kind: "ConfigMap", Name: "old"}}

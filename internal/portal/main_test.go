@@ -26,7 +26,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
@@ -199,14 +198,14 @@ func newFixture(t *testing.T, adjust ...func(*portal.Options)) *fixture {
 	t.Helper()
 	needServer(t)
 	b := &fixture{t: t, cluster: server.admin, transport: &testTransport{}}
-	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "portal-"}}
+	namespace := &corev1.Namespace{GenerateName: "portal-"}
 	b.must(b.cluster.Create(t.Context(), namespace))
 	b.namespace = namespace.Name
 	b.setRole(shippedRole(t))
 	binding := &rbacv1.RoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: "portal-api"},
-		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: "portal-api"},
-		Subjects:   []rbacv1.Subject{{APIGroup: rbacv1.GroupName, Kind: "User", Name: limitedUser}},
+		Namespace: b.namespace, Name: "portal-api",
+		RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: "portal-api"},
+		Subjects: []rbacv1.Subject{{APIGroup: rbacv1.GroupName, Kind: "User", Name: limitedUser}},
 	}
 	b.must(b.cluster.Create(t.Context(), binding))
 	limited := b.clientOver(b.transport)
@@ -387,7 +386,7 @@ func (b *fixture) must(err error) {
 // setRole replaces portal-api's permissions.
 func (b *fixture) setRole(rules []rbacv1.PolicyRule) {
 	b.t.Helper()
-	role := &rbacv1.Role{ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: "portal-api"}, Rules: rules}
+	role := &rbacv1.Role{Namespace: b.namespace, Name: "portal-api", Rules: rules}
 	err := b.cluster.Update(b.t.Context(), role)
 	if err != nil {
 		err = b.cluster.Create(b.t.Context(), role)
@@ -536,7 +535,7 @@ func (b *fixture) addon(name string) *v1alpha1.ZaentrumAddon {
 // createAddon creates an addon directly in the cluster, as a GitOps tool would.
 func (b *fixture) createAddon(name string, spec v1alpha1.ZaentrumAddonSpec) *v1alpha1.ZaentrumAddon {
 	b.t.Helper()
-	a := &v1alpha1.ZaentrumAddon{ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: name}, Spec: spec}
+	a := &v1alpha1.ZaentrumAddon{Namespace: b.namespace, Name: name, Spec: spec}
 	b.must(b.cluster.Create(b.t.Context(), a))
 	return a
 }

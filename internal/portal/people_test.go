@@ -19,7 +19,6 @@ import (
 
 	"github.com/pressly/goose/v3"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -227,7 +226,7 @@ func TestPeople_ReturnAfterALoss(t *testing.T) {
 	h := empty.restarted(func(*portal.Options) {})
 	h.expectName(namesake, "Sam")
 	h.expectName(renamed, "samuel")
-	restored := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "zae-people-restored"}}
+	restored := &corev1.ConfigMap{Namespace: h.namespace, Name: "zae-people-restored"}
 	h.must(h.cluster.Create(t.Context(), restored))
 	restore := func(data map[string][]byte) {
 		h.must(h.cluster.Delete(t.Context(), h.addon("notes")))

@@ -93,7 +93,7 @@ func newPodsFixture(t *testing.T, adjust ...func(*portal.Options)) *podsFixture 
 func (f *podsFixture) createService(addon string) {
 	f.t.Helper()
 	f.must(f.cluster.Create(f.t.Context(), &corev1.Service{
-		ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: addon, Labels: map[string]string{v1alpha1.LabelAddon: addon}},
+		Namespace: f.namespace, Name: addon, Labels: map[string]string{v1alpha1.LabelAddon: addon},
 		Spec: corev1.ServiceSpec{
 			Selector: map[string]string{v1alpha1.LabelComponent: addon},
 			Ports:    []corev1.ServicePort{{Port: 80, Protocol: corev1.ProtocolTCP, TargetPort: intstr.FromInt32(podPort)}},
@@ -130,8 +130,8 @@ func (f *podsFixture) addPod(addon, name string) *fakePod {
 
 	labels := map[string]string{v1alpha1.LabelAddon: addon, v1alpha1.LabelComponent: addon}
 	p.object = &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: f.namespace, Name: addon + "-" + name, Labels: labels},
-		Spec:       corev1.PodSpec{NodeName: "node", Containers: []corev1.Container{{Name: "web", Image: "web"}}},
+		Namespace: f.namespace, Name: addon + "-" + name, Labels: labels,
+		Spec: corev1.PodSpec{NodeName: "node", Containers: []corev1.Container{{Name: "web", Image: "web"}}},
 	}
 	f.must(f.cluster.Create(f.t.Context(), p.object))
 	p.setStatus(func(s *corev1.PodStatus) { s.PodIPs = []corev1.PodIP{{IP: ip.String()}} })

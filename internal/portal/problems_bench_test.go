@@ -29,7 +29,7 @@ func BenchmarkLists(b *testing.B) {
 	}
 	namespace := clustertest.Namespace(b, server.admin)
 	for i := range 1000 {
-		addon := &v1alpha1.ZaentrumAddon{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: fmt.Sprint("addon-", i)}}
+		addon := &v1alpha1.ZaentrumAddon{Namespace: namespace, Name: fmt.Sprint("addon-", i)}
 		addon.Spec.Chart = exampleChart()
 		must(server.admin.Create(b.Context(), addon))
 		running(addon)

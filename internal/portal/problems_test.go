@@ -210,7 +210,7 @@ func TestProblems_IdleServerSendsNoRequests(t *testing.T) {
 	})
 
 	t.Log("if the state is deleted, the problem is sent again")
-	b.must(b.cluster.Delete(t.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: health.StateName}}))
+	b.must(b.cluster.Delete(t.Context(), &corev1.ConfigMap{Namespace: b.namespace, Name: health.StateName}))
 	to.await(b, "+addon-degraded/notes", "+addon-degraded/notes")
 }
 
@@ -279,7 +279,7 @@ func TestProblems_AFailedServiceAndItsAddonAreOneMessage(t *testing.T) {
 	const id = "service-not-ready/postgres/main"
 	to := newReceiver(t)
 	b := newServicesFixture(t).replica(to.configure)
-	service := &servicesv1.PostgresCluster{ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: "main"}}
+	service := &servicesv1.PostgresCluster{Namespace: b.namespace, Name: "main"}
 	b.must(b.cluster.Create(t.Context(), service))
 	service.Status.Phase = servicesv1.PhaseProgressing
 	service.Status.UsedBy = []string{"addon/notes"}
@@ -346,11 +346,11 @@ func TestProblems_FollowWatches(t *testing.T) {
 	t.Parallel()
 	b := newServicesFixture(t)
 	b.run()
-	service := &servicesv1.PostgresCluster{ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: "main"}}
+	service := &servicesv1.PostgresCluster{Namespace: b.namespace, Name: "main"}
 	b.must(b.cluster.Create(t.Context(), service))
 	service.Status.Phase = servicesv1.PhaseBlocked
 	b.must(b.cluster.Status().Update(t.Context(), service))
-	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: "zae-operator"}}
+	lease := &coordinationv1.Lease{Namespace: b.namespace, Name: "zae-operator"}
 	b.must(b.cluster.Create(t.Context(), lease))
 	b.awaitProblems("component-down/zae-operator", "service-not-ready/postgres/main")
 	b.must(b.cluster.Delete(t.Context(), service))

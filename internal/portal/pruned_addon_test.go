@@ -22,13 +22,11 @@ import (
 func (b *fixture) createMarked(name string, annotations map[string]string) {
 	b.t.Helper()
 	b.must(b.cluster.Create(b.t.Context(), &v1alpha1.ZaentrumAddon{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace:   b.namespace,
-			Name:        name,
-			Annotations: annotations,
-			Finalizers:  []string{v1alpha1.FinalizerData, v1alpha1.FinalizerValues},
-		},
-		Spec: v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()},
+		Namespace:   b.namespace,
+		Name:        name,
+		Annotations: annotations,
+		Finalizers:  []string{v1alpha1.FinalizerData, v1alpha1.FinalizerValues},
+		Spec:        v1alpha1.ZaentrumAddonSpec{Chart: exampleChart()},
 	}, client.FieldOwner("argocd-controller")))
 }
 

@@ -6,8 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/apitype"
@@ -18,7 +16,7 @@ import (
 // prune stores the record that the controller leaves for a managed service.
 func (b *fixture) prune(kind servicesv1.Kind, name string, settings servicesv1.Managed) {
 	b.t.Helper()
-	s := &servicesv1.Service{Kind: kind, ObjectMeta: metav1.ObjectMeta{Name: name}}
+	s := &servicesv1.Service{Kind: kind, Name: name}
 	s.Spec = servicesv1.ServiceSpec{Mode: servicesv1.ModeManaged, DeletionPolicy: servicesv1.DeletionDelete, Managed: &settings}
 	record := pruned.Record{Service: s.Ref().String(), Spec: s.Spec}
 	record.Status.Applied = &servicesv1.Applied{Target: serviceplan.Target(s), Orphans: serviceplan.Desired(s)}
@@ -76,12 +74,12 @@ func TestServices_PrunedServiceIsListedAndTakenBack(t *testing.T) {
 func TestServices_DeletionIsNotTakenForAPrune(t *testing.T) {
 	t.Parallel()
 	b := newServicesFixture(t)
-	marked := &servicesv1.PostgresCluster{ObjectMeta: metav1.ObjectMeta{
+	marked := &servicesv1.PostgresCluster{
 		Namespace:  b.namespace,
 		Name:       "main",
 		Labels:     map[string]string{"kustomize.toolkit.fluxcd.io/name": "apps"},
 		Finalizers: []string{servicesv1.Finalizer},
-	}}
+	}
 	b.must(b.cluster.Create(t.Context(), marked))
 	planned := b.changeService("DELETE", mainPath+"?dryRun=true", nil, 200)
 	if !planned.Plan.DeletesData {

@@ -111,10 +111,10 @@ func TestRole_NoAccessToSecretData(t *testing.T) {
 	name := "zaentrum-addon-example-values-abc"
 	labels := map[string]string{v1alpha1.LabelAddon: "example"}
 	b.must(b.cluster.Create(t.Context(), &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: name, Labels: labels}, Data: map[string][]byte{"database.url": []byte(canary)},
+		Namespace: b.namespace, Name: name, Labels: labels, Data: map[string][]byte{"database.url": []byte(canary)},
 	}))
 	b.must(b.cluster.Create(t.Context(), &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: name, Labels: labels}, Data: map[string]string{"database.url": canary},
+		Namespace: b.namespace, Name: name, Labels: labels, Data: map[string]string{"database.url": canary},
 	}))
 	transport, err := rest.TransportFor(server.limited)
 	b.must(err)

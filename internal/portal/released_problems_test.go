@@ -9,7 +9,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/internal/apitype"
@@ -50,7 +49,7 @@ func TestReleasedProblems_Upgrade(t *testing.T) {
 	b := newFixture(t)
 	var released releasedProblems
 	b.must(json.Unmarshal(b.readReleased("ed07d9c7", "problems.json"), &released))
-	state := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: health.StateName}, Data: released.Data}
+	state := &corev1.ConfigMap{Namespace: b.namespace, Name: health.StateName, Data: released.Data}
 	b.must(b.cluster.Create(t.Context(), state))
 	for _, name := range []string{"silenced", "reported", "new"} {
 		b.createDegraded(name)

@@ -56,7 +56,7 @@ func TestRemoval_KeptDatabaseKeepsIsolatedAccess(t *testing.T) {
 	check("shared", "")
 	b.setStatus("example", func(a *v1alpha1.ZaentrumAddon) {
 		running(a)
-		a.Status.Route = &v1alpha1.RouteStatus{Route: v1alpha1.Route{Mode: v1alpha1.RouteIsolated}}
+		a.Status.Route = &v1alpha1.RouteStatus{Mode: v1alpha1.RouteIsolated}
 		a.Status.VolumeClaims = []string{"data"}
 	})
 	check("isolated", apitype.KeptAlways)
@@ -80,7 +80,7 @@ func TestRemoval_ServiceIsBeingDeleted(t *testing.T) {
 			service.Finalizers = []string{servicesv1.Finalizer}
 			service.Spec.DeletionProtection, service.Spec.DeletionPolicy = test.spec.DeletionProtection, test.spec.DeletionPolicy
 			b.must(b.cluster.Update(t.Context(), service))
-			service.Status.Applied = &servicesv1.Applied{Target: servicesv1.Target{Mode: servicesv1.ModeManaged}, Objects: []servicesv1.ObjectReference{{Kind: "Cluster", Name: "main"}}}
+			service.Status.Applied = &servicesv1.Applied{Mode: servicesv1.ModeManaged, Objects: []servicesv1.ObjectReference{{Kind: "Cluster", Name: "main"}}}
 			b.must(b.cluster.Status().Update(t.Context(), service))
 			b.must(b.cluster.Delete(t.Context(), service))
 			var got apitype.Removal

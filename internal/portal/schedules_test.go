@@ -6,7 +6,6 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -50,7 +49,7 @@ func TestLogs_ScheduledJob(t *testing.T) {
 	b, kubelet := newLogsFixture(t)
 	b.createExample()
 	for _, name := range []string{"report", "foreign"} {
-		cronJob := &batchv1.CronJob{ObjectMeta: metav1.ObjectMeta{Name: "report", UID: types.UID(name)}}
+		cronJob := &batchv1.CronJob{Name: "report", UID: types.UID(name)}
 		b.createPod(name, b.createWorkload("Job", name+"-1", cronJob), corev1.ContainerStatus{Name: "app", State: exited(1)})
 		kubelet.set(name+"/app", logLine(1, "no report today"))
 	}

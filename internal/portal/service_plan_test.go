@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/api/v1alpha1"
@@ -32,7 +31,7 @@ func TestServicePlan_NamesMissingSecrets(t *testing.T) {
 	}
 	check(1)
 	// This also fails if a plan has created the Secret.
-	b.must(b.cluster.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: "s3"}}))
+	b.must(b.cluster.Create(t.Context(), &corev1.Secret{Namespace: b.namespace, Name: "s3"}))
 	check(0)
 
 	b.changeService("POST", apitype.PathServices, `{"kind":"postgres","name":"main","spec":{`+backupSettings+`}}`, 202)
@@ -47,9 +46,9 @@ func TestServicePlan_FindsAddonsThatTheStatusLacks(t *testing.T) {
 	b.changeService("POST", apitype.PathServices, `{"kind":"postgres","name":"main"}`, 202)
 	p := b.postgres()
 	p.Status.UsedBy = []string{"addon/unbound"}
-	p.Status.Applied = &servicesv1.Applied{Target: servicesv1.Target{Mode: servicesv1.ModeManaged, Ref: "Cluster/main"}}
+	p.Status.Applied = &servicesv1.Applied{Mode: servicesv1.ModeManaged, Ref: "Cluster/main"}
 	b.must(b.cluster.Status().Update(t.Context(), p))
-	a := &v1alpha1.ZaentrumAddon{ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: "example"}}
+	a := &v1alpha1.ZaentrumAddon{Namespace: b.namespace, Name: "example"}
 	a.Spec.Chart = v1alpha1.ChartSource{Ref: exampleRef, Version: "1.2.0"}
 	a.Spec.ValuesFrom = []v1alpha1.ValuesSource{servicesv1.Binding{Path: "url", Service: mainRef, Key: servicesv1.KeyURI}.ValuesSource(a.Name)}
 	a.Spec.Suspend = true

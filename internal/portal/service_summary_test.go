@@ -33,7 +33,7 @@ func TestServiceSummary_ReportsAStoppedController(t *testing.T) {
 	b.setRole(append(shippedRole(t), rbacv1.PolicyRule{APIGroups: []string{coordinationv1.GroupName}, Resources: []string{"leases"}, Verbs: []string{"get"}}))
 	b.grant("api-services.yaml", apitype.PathServices, apitype.PathCapabilities)
 	b.changeService("POST", apitype.PathServices, `{"kind":"postgres","name":"main"}`, 202)
-	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: "zae-services"}}
+	lease := &coordinationv1.Lease{Namespace: b.namespace, Name: "zae-services"}
 	lease.Spec = coordinationv1.LeaseSpec{HolderIdentity: new("one"), RenewTime: new(metav1.NewMicroTime(time.Now().Add(-time.Hour)))}
 	b.must(b.cluster.Create(t.Context(), lease))
 

@@ -13,7 +13,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -79,12 +78,12 @@ func (b *fixture) resetCapabilities() {
 
 func (b *fixture) setCapability(name, provenance string, consumers int32, prerequisites ...string) {
 	b.t.Helper()
-	c := &servicesv1.Capability{ObjectMeta: metav1.ObjectMeta{Name: name}}
+	c := &servicesv1.Capability{Name: name}
 	b.must(client.IgnoreNotFound(b.cluster.Delete(b.t.Context(), c)))
 	b.must(b.cluster.Create(b.t.Context(), c))
 	c.Status = servicesv1.CapabilityStatus{
-		CapabilityState: servicesv1.CapabilityState{Name: name, Provenance: provenance, Consumers: consumers},
-		Prerequisites:   prerequisites, Claimable: provenance == servicesv1.ProvenanceAdopted,
+		Name: name, Provenance: provenance, Consumers: consumers,
+		Prerequisites: prerequisites, Claimable: provenance == servicesv1.ProvenanceAdopted,
 	}
 	b.must(b.cluster.Status().Update(b.t.Context(), c))
 }
@@ -141,7 +140,7 @@ func TestServices_MigrationNeedsConfirmation(t *testing.T) {
 	confirm := b.changeService("PATCH", mainPath+"?dryRun=true", migrate, 200).Confirm
 	p := b.postgres()
 	p.Status = servicesv1.ServiceStatus{Phase: servicesv1.PhaseReady, ObservedGeneration: p.Generation}
-	p.Status.Applied = &servicesv1.Applied{Target: servicesv1.Target{Mode: servicesv1.ModeManaged, Ref: "Cluster/main"}}
+	p.Status.Applied = &servicesv1.Applied{Mode: servicesv1.ModeManaged, Ref: "Cluster/main"}
 	updateStatus := sync.OnceValue(func() error { return b.cluster.Status().Update(t.Context(), p) })
 	b.transport.intercept(func(r *http.Request) *http.Response {
 		if r.Method == http.MethodPatch && !r.URL.Query().Has("dryRun") {
@@ -303,7 +302,7 @@ func TestServices_NameOfAnotherDatastore(t *testing.T) {
 func TestServices_InvalidSpec(t *testing.T) {
 	t.Parallel()
 	b := newServicesFixture(t)
-	existing := &servicesv1.PostgresCluster{ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: "main"}}
+	existing := &servicesv1.PostgresCluster{Namespace: b.namespace, Name: "main"}
 	existing.Spec.Managed = &servicesv1.Managed{Overrides: &runtime.RawExtension{Raw: []byte(`{"note":"` + canary + `"}`)}}
 	b.must(b.cluster.Create(t.Context(), existing))
 	for spec, want := range map[string]string{

@@ -1,6 +1,7 @@
 package portal_test
 
 import (
+	"maps"
 	"net/http"
 	"strings"
 	"testing"
@@ -29,9 +30,7 @@ var ingressCacheHeaders = http.Header{
 func respondWith(status int, headers ...http.Header) http.HandlerFunc {
 	return func(w http.ResponseWriter, _ *http.Request) {
 		for _, header := range headers {
-			for name, values := range header {
-				w.Header()[name] = values
-			}
+			maps.Copy(w.Header(), header)
 		}
 		w.WriteHeader(status)
 	}

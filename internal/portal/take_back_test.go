@@ -24,7 +24,7 @@ func TestServices_CreationStartsFromThePrunedSettings(t *testing.T) {
 	t.Parallel()
 	b := newServicesFixture(t)
 	store := func(name string, change func(*pruned.Record)) {
-		s := &servicesv1.Service{Kind: servicesv1.KindPostgres, ObjectMeta: metav1.ObjectMeta{Name: name}}
+		s := &servicesv1.Service{Kind: servicesv1.KindPostgres, Name: name}
 		s.Spec = servicesv1.ServiceSpec{
 			Mode:               servicesv1.ModeManaged,
 			DeletionPolicy:     servicesv1.DeletionDelete,
@@ -128,7 +128,7 @@ func TestAtomic_ReportsThatTheOperatorDidNotAnswer(t *testing.T) {
 	t.Parallel()
 	b := newFixture(t)
 	b.setRole(append(shippedRole(t), rbacv1.PolicyRule{APIGroups: []string{coordinationv1.GroupName}, Resources: []string{"leases"}, Verbs: []string{"get"}}))
-	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: "zae-operator"}}
+	lease := &coordinationv1.Lease{Namespace: b.namespace, Name: "zae-operator"}
 	lease.Spec = coordinationv1.LeaseSpec{HolderIdentity: new("killed"), RenewTime: new(metav1.NowMicro()), LeaseDurationSeconds: new(int32(15))}
 	b.must(b.cluster.Create(t.Context(), lease))
 

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
@@ -18,7 +17,7 @@ func TestTemplateInstances_Search(t *testing.T) {
 	b := newFixture(t)
 	b.grant("api-templates.yaml", apitype.PathTemplateInstances)
 	create := func(name string, child bool) *templatesv1.TemplateInstance {
-		i := &templatesv1.TemplateInstance{ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: name}}
+		i := &templatesv1.TemplateInstance{Namespace: b.namespace, Name: name}
 		i.Spec.TemplateRef.Name = "quota"
 		i.Spec.Parameters = []templatesv1.Parameter{{Name: "token", Value: &runtime.RawExtension{Raw: []byte(`"` + canary + `"`)}}}
 		if child {

@@ -448,7 +448,7 @@ func TestAutoUpdate_Policy(t *testing.T) {
 	u.expectRejected(http.MethodPut, chartPath("link")+"/auto-update", `{"range":"*"}`, http.StatusBadRequest, "invalid")
 
 	u.optIn(`{"range":"^1.2","window":"Sat  02:00-05:00"}`)
-	want := apitype.AutoUpdate{AutoUpdatePolicy: apitype.AutoUpdatePolicy{Range: "^1.2", Window: "Sat 02:00-05:00"}}
+	want := apitype.AutoUpdate{Range: "^1.2", Window: "Sat 02:00-05:00"}
 	if doc := u.getExample(); doc.AutoUpdate == nil || *doc.AutoUpdate != want || doc.Generation != 1 {
 		t.Errorf("got %+v at generation %d, want %+v at generation 1", doc.AutoUpdate, doc.Generation, want)
 	}

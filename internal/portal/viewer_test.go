@@ -121,12 +121,12 @@ func TestViewer_ReadsNoValues(t *testing.T) {
 	}}
 	service.SetGroupVersionKind(servicesv1.KindPostgres.GVK())
 	b.must(b.cluster.Create(t.Context(), service))
-	archive := &servicesv1.PostgresArchive{ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: "example"}}
+	archive := &servicesv1.PostgresArchive{Namespace: b.namespace, Name: "example"}
 	archive.Spec = servicesv1.ArchiveSpec{
-		Service: "example", Cluster: "example", ObjectStorage: servicesv1.ObjectStorage{Destination: "s3://" + private + "/a", SecretName: "s3"},
+		Service: "example", Cluster: "example", Destination: "s3://" + private + "/a", SecretName: "s3",
 	}
 	b.must(b.cluster.Create(t.Context(), archive))
-	instance := &templatesv1.TemplateInstance{ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: "example"}}
+	instance := &templatesv1.TemplateInstance{Namespace: b.namespace, Name: "example"}
 	instance.Spec.TemplateRef.Name = "quota"
 	instance.Spec.Parameters = []templatesv1.Parameter{{Name: "motto", Value: &runtime.RawExtension{Raw: []byte(`"` + private + `"`)}}}
 	b.must(b.cluster.Create(t.Context(), instance))

@@ -20,7 +20,6 @@ import (
 	"helm.sh/helm/v3/pkg/chartutil"
 	"helm.sh/helm/v3/pkg/engine"
 	"helm.sh/helm/v3/pkg/releaseutil"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -183,7 +182,7 @@ func ourChart(path string) (*chart.Chart, error) {
 // Covers every chart in Helm's test data and in examples/.
 func TestRender_MatchesHelmOnItsTestCharts(t *testing.T) {
 	silenceHelm(t)
-	platform, err := values.Platform(&v1alpha1.Zaentrum{ObjectMeta: metav1.ObjectMeta{Namespace: "zaentrum"}})
+	platform, err := values.Platform(&v1alpha1.Zaentrum{Namespace: "zaentrum"})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -97,10 +98,8 @@ func hasExternalRef(v any) bool {
 			}
 		}
 	case []any:
-		for _, item := range v {
-			if hasExternalRef(item) {
-				return true
-			}
+		if slices.ContainsFunc(v, hasExternalRef) {
+			return true
 		}
 	}
 	return false

@@ -15,7 +15,7 @@ import (
 
 func TestAddons_BackupMetrics(t *testing.T) {
 	addon := func(name string, backups *v1alpha1.AddonBackups) v1alpha1.ZaentrumAddon {
-		return v1alpha1.ZaentrumAddon{ObjectMeta: metav1.ObjectMeta{Name: name}, Status: v1alpha1.ZaentrumAddonStatus{Backups: backups}}
+		return v1alpha1.ZaentrumAddon{Name: name, Status: v1alpha1.ZaentrumAddonStatus{Backups: backups}}
 	}
 	registry := prometheus.NewPedanticRegistry()
 	registry.MustRegister(&addons{from: []Addons{{

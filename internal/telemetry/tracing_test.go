@@ -12,7 +12,6 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	"go.uber.org/goleak"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/addon/engine"
@@ -124,10 +123,10 @@ func TestTracing_RequestSpan(t *testing.T) {
 
 // addon returns an addon whose generation belongs to the parent trace.
 func addon() *v1alpha1.ZaentrumAddon {
-	return &v1alpha1.ZaentrumAddon{ObjectMeta: metav1.ObjectMeta{
+	return &v1alpha1.ZaentrumAddon{
 		Name: "example", Namespace: "zaentrum", Generation: 3,
 		Annotations: map[string]string{v1alpha1.AnnotationTraceparent: parent, v1alpha1.AnnotationTracedGeneration: "3"},
-	}}
+	}
 }
 
 func TestReconcileSpan_ExportedOnWriteOrError(t *testing.T) {

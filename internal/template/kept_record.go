@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 
 	appsv1 "k8s.io/api/apps/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -61,12 +60,10 @@ func (r KeptRecord) Encode(namespace string) *appsv1.ControllerRevision {
 	label := KeptLabel(types.NamespacedName{Namespace: namespace, Name: r.Instance}.String())
 	data, _ := json.Marshal(r) // it has only strings
 	return &appsv1.ControllerRevision{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: namespace,
-			Name:      FieldManager + "-kept-" + label,
-			Labels:    map[string]string{templatesv1.LabelKept: label, templatesv1.LabelSavedKey: label},
-		},
-		Data: runtime.RawExtension{Raw: data},
+		Namespace: namespace,
+		Name:      FieldManager + "-kept-" + label,
+		Labels:    map[string]string{templatesv1.LabelKept: label, templatesv1.LabelSavedKey: label},
+		Data:      runtime.RawExtension{Raw: data},
 	}
 }
 

@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
@@ -16,7 +15,7 @@ import (
 
 // tenantInstance returns the instance home/NAME. A parameter is NAME=JSON.
 func tenantInstance(name string, parameters ...string) *templatesv1.TemplateInstance {
-	instance := &templatesv1.TemplateInstance{ObjectMeta: metav1.ObjectMeta{Namespace: "home", Name: name, UID: "uid"}}
+	instance := &templatesv1.TemplateInstance{Namespace: "home", Name: name, UID: "uid"}
 	instance.Annotations = map[string]string{templatesv1.AnnotationSensitiveParameters: "token"}
 	for _, parameter := range parameters {
 		name, value, _ := strings.Cut(parameter, "=")

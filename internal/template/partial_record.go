@@ -116,12 +116,12 @@ func (r fieldRecord) remove(path string, node any, applied sets.Set[string]) any
 		if isScalarList(value) || (applied.Has(path) && r.Keys[path] == nil) {
 			break
 		}
-		for i := len(value) - 1; i >= 0; i-- {
-			if at := r.itemPath(path, value[i]); r.claims(at) && !applied.Has(at) {
+		for i, v := range slices.Backward(value) {
+			if at := r.itemPath(path, v); r.claims(at) && !applied.Has(at) {
 				value = slices.Delete(value, i, i+1)
 				delete(r.Paths, at) // a duplicate belongs to another writer
 			} else {
-				r.remove(at, value[i], applied)
+				r.remove(at, v, applied)
 			}
 		}
 		node, empty = value, len(value) == 0

@@ -199,7 +199,7 @@ func compareDraws(first, second worker.TemplateResult, ignored ignore.Fields, in
 		id := o.QualifiedID()
 		tree := trees[id.Unversioned()]
 		other := others[id.Unversioned()]
-		fields := RandomObject{RandomFields: templatesv1.RandomFields{Kind: id.Kind, Namespace: id.Namespace, Name: id.Name}, Inputs: inputs}
+		fields := RandomObject{Kind: id.Kind, Namespace: id.Namespace, Name: id.Name, Inputs: inputs}
 		if other != nil {
 			ignored.Copy(other, tree)
 		}

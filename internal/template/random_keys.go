@@ -25,7 +25,7 @@ func randomKeysOf(secret, other map[string]any) (keys []randomKey) {
 	data := object.Map(secret["data"])
 	for _, name := range slices.Sorted(maps.Keys(data)) {
 		if value, isString := object.Map(other["data"])[name].(string); isString && value != data[name] {
-			keys = append(keys, randomKey{randomText: randomText{rendered: decodedKey(secret, name)}, name: name, redrawn: decodedKey(other, name)})
+			keys = append(keys, randomKey{rendered: decodedKey(secret, name), name: name, redrawn: decodedKey(other, name)})
 		}
 	}
 	return keys

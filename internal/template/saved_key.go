@@ -140,14 +140,12 @@ func (k SavedKey) Encode(root string) *corev1.Secret {
 		annotations[annotationSavedSeal] = k.Seal
 	}
 	return &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace:    k.Secret.Namespace,
-			GenerateName: "zae-saved-" + name + "-",
-			Labels:       labels,
-			Annotations:  annotations,
-		},
-		Type: savedKeyType,
-		Data: map[string][]byte{savedKeyField: []byte(k.Value)},
+		Namespace:    k.Secret.Namespace,
+		GenerateName: "zae-saved-" + name + "-",
+		Labels:       labels,
+		Annotations:  annotations,
+		Type:         savedKeyType,
+		Data:         map[string][]byte{savedKeyField: []byte(k.Value)},
 	}
 }
 

@@ -3,8 +3,6 @@ package values
 import (
 	"cmp"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/fault"
 )
@@ -77,8 +75,8 @@ func LegacyPlatform(z *v1alpha1.Zaentrum) (map[string]any, error) {
 // DefaultPlatform returns the platform that offline commands assume.
 func DefaultPlatform() *v1alpha1.Zaentrum {
 	return &v1alpha1.Zaentrum{
-		TypeMeta:   metav1.TypeMeta{APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.KindZaentrum},
-		ObjectMeta: metav1.ObjectMeta{Name: defaultNamespace, Namespace: defaultNamespace},
+		APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.KindZaentrum,
+		Name: defaultNamespace, Namespace: defaultNamespace,
 	}
 }
 

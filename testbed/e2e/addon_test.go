@@ -89,7 +89,7 @@ func TestMainJob(t *testing.T) {
 
 	// A new addon of the same name uses the kept values again.
 	var values string
-	for _, name := range strings.Fields(kept) {
+	for name := range strings.FieldsSeq(kept) {
 		if strings.Contains(name, "-values-") {
 			values = strings.TrimPrefix(name, "secret/")
 		}

@@ -67,7 +67,7 @@ func (h *harness) checkRejected(token string, calls map[string]rejection) {
 // checkKeys checks that doc has all required keys and no unknown ones.
 func (h *harness) checkKeys(what string, doc map[string]any, keys, optional string) {
 	h.Helper()
-	for _, key := range strings.Fields(keys) {
+	for key := range strings.FieldsSeq(keys) {
 		if _, ok := doc[key]; !ok {
 			h.Errorf("%s lacks %s: %v", what, key, doc)
 		}

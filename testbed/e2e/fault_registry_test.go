@@ -3,6 +3,7 @@ package e2e
 import (
 	"context"
 	"fmt"
+	"maps"
 	"net/http"
 	"net/http/httptest"
 	"strconv"
@@ -70,9 +71,7 @@ func recordResponse(r *http.Request, next http.Handler) *httptest.ResponseRecord
 
 // writeResponse sends rec with a different body and Content-Length.
 func writeResponse(w http.ResponseWriter, rec *httptest.ResponseRecorder, body []byte, length int) {
-	for k, v := range rec.Header() {
-		w.Header()[k] = v
-	}
+	maps.Copy(w.Header(), rec.Header())
 	w.Header().Set("Content-Length", strconv.Itoa(length))
 	w.WriteHeader(rec.Code)
 	_, _ = w.Write(body) // fails if the client disconnects or the length is wrong
@@ -116,9 +115,7 @@ var registryFaults = []registryFault{
 	}},
 	{"sends an endless body", func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		rec := recordResponse(r, next)
-		for k, v := range rec.Header() {
-			w.Header()[k] = v
-		}
+		maps.Copy(w.Header(), rec.Header())
 		w.Header().Del("Content-Length")
 		w.WriteHeader(rec.Code)
 		for r.Context().Err() == nil {

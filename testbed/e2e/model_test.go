@@ -291,7 +291,7 @@ func (w *model) createSecret(m *modelAddon) {
 	w.Helper()
 	w.retry("create "+m.desired.secret, func(ctx context.Context) error {
 		_, err := w.client.CoreV1().Secrets(w.Namespace).Create(ctx, &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Name: m.desired.secret, Labels: map[string]string{"zaentrum.io/addon": m.name}},
+			Name: m.desired.secret, Labels: map[string]string{"zaentrum.io/addon": m.name},
 			StringData: map[string]string{"token": m.desired.token},
 		}, metav1.CreateOptions{})
 		if apierrors.IsAlreadyExists(err) {

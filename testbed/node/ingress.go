@@ -14,8 +14,8 @@ import (
 // certificate, unless the Ingress has its own.
 func (n *Node) startIngress(ctx context.Context, b *boot) error {
 	class := &networkingv1.IngressClass{
-		ObjectMeta: metav1.ObjectMeta{Name: "traefik", Annotations: map[string]string{networkingv1.AnnotationIsDefaultIngressClass: "true"}},
-		Spec:       networkingv1.IngressClassSpec{Controller: "traefik.io/ingress-controller"},
+		Name: "traefik", Annotations: map[string]string{networkingv1.AnnotationIsDefaultIngressClass: "true"},
+		Spec: networkingv1.IngressClassSpec{Controller: "traefik.io/ingress-controller"},
 	}
 	if _, err := n.client.NetworkingV1().IngressClasses().Create(ctx, class, metav1.CreateOptions{}); err != nil && !apierrors.IsAlreadyExists(err) {
 		return err

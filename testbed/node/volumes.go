@@ -26,9 +26,7 @@ const (
 func (n *Node) createStorageClasses(ctx context.Context) error {
 	for _, name := range []string{classDefault, classBlock} {
 		_, err := n.client.StorageV1().StorageClasses().Create(ctx, &storagev1.StorageClass{
-			ObjectMeta: metav1.ObjectMeta{
-				Name: name, Annotations: map[string]string{"storageclass.kubernetes.io/is-default-class": fmt.Sprint(name == classDefault)},
-			},
+			Name: name, Annotations: map[string]string{"storageclass.kubernetes.io/is-default-class": fmt.Sprint(name == classDefault)},
 			Provisioner: provisioner, VolumeBindingMode: new(storagev1.VolumeBindingWaitForFirstConsumer),
 		}, metav1.CreateOptions{})
 		if err != nil && !apierrors.IsAlreadyExists(err) {
@@ -78,7 +76,7 @@ func (n *Node) createVolume(ctx context.Context, claim *corev1.PersistentVolumeC
 	selected := claim.Annotations["volume.kubernetes.io/selected-node"]
 	onNode := corev1.NodeSelectorRequirement{Key: corev1.LabelHostname, Operator: corev1.NodeSelectorOpIn, Values: []string{selected}}
 	_, err := n.client.CoreV1().PersistentVolumes().Create(ctx, &corev1.PersistentVolume{
-		ObjectMeta: metav1.ObjectMeta{Name: name, Annotations: map[string]string{annotationProvisionedBy: provisioner}},
+		Name: name, Annotations: map[string]string{annotationProvisionedBy: provisioner},
 		Spec: corev1.PersistentVolumeSpec{
 			PersistentVolumeSource:        source,
 			Capacity:                      claim.Spec.Resources.Requests,

@@ -229,7 +229,7 @@ func (h *harness) pushStallImages() {
 	image, err := remote.Image(repository.Tag("foreign"), remote.WithContext(h.ctx))
 	h.must(err)
 	h.must(remote.WriteIndex(repository.Tag("index"), mutate.AppendManifests(empty.Index, mutate.IndexAddendum{
-		Add: image, Descriptor: v1.Descriptor{Platform: &v1.Platform{OS: "linux", Architecture: foreign.Architecture}},
+		Add: image, Platform: &v1.Platform{OS: "linux", Architecture: foreign.Architecture},
 	}), remote.WithContext(h.ctx)))
 }
 

@@ -2,6 +2,7 @@ package oidc
 
 import (
 	"fmt"
+	"maps"
 	"net/http"
 	"net/url"
 	"slices"
@@ -114,9 +115,7 @@ func (p *Provider) redirectURL(req *zoidc.AuthRequest, response url.Values) stri
 		return u.String() + "#" + response.Encode()
 	}
 	q := u.Query()
-	for k, v := range response {
-		q[k] = v
-	}
+	maps.Copy(q, response)
 	u.RawQuery = q.Encode()
 	return u.String()
 }

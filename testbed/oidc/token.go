@@ -117,7 +117,7 @@ func (p *Provider) exchangeRefresh(c Client, form url.Values) (*session, *zoidc.
 	if s.ended || !p.o.Now().Before(s.expires) {
 		return nil, zoidc.ErrInvalidGrant().WithDescription("the session has ended")
 	}
-	for _, scope := range strings.Fields(form.Get("scope")) {
+	for scope := range strings.FieldsSeq(form.Get("scope")) {
 		if !slices.Contains(s.scopes, scope) {
 			return nil, zoidc.ErrInvalidScope().WithDescription("the requested scope exceeds the granted scope")
 		}

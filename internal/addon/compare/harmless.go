@@ -1,6 +1,7 @@
 package compare
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -147,9 +148,7 @@ func (l *allowList) isGeneratedSecret(o manifest.Object) bool {
 func dataOf(o manifest.Object) map[string]any {
 	all := map[string]any{}
 	for _, field := range dataFields {
-		for key, value := range values.At[map[string]any](o.Tree, field) {
-			all[key] = value
-		}
+		maps.Copy(all, values.At[map[string]any](o.Tree, field))
 	}
 	return all
 }

@@ -98,15 +98,13 @@ func ChartDowngrade(from, to string) string {
 
 func chartDowngrade(from, to string) Entry {
 	return Entry{
-		ID:    v1alpha1.DifferenceVersionNotRaised,
-		Place: PlaceAlert,
-		Effect: effect.Effect{
-			Kind:    effect.Warning,
-			Alert:   effect.AlertDowngrade,
-			Confirm: true,
-			From:    from,
-			To:      to,
-			Message: "the chart is downgraded from " + from + " to " + to,
-		},
+		ID:      v1alpha1.DifferenceVersionNotRaised,
+		Place:   PlaceAlert,
+		Kind:    effect.Warning,
+		Alert:   effect.AlertDowngrade,
+		Confirm: true,
+		From:    from,
+		To:      to,
+		Message: "the chart is downgraded from " + from + " to " + to,
 	}
 }

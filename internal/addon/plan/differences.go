@@ -140,5 +140,5 @@ func (s *Summary) addVerdict(c *v1alpha1.Comparison) {
 }
 
 func (s *Summary) addMessage(kind effect.Kind, place, message string) {
-	s.Entries = append(s.Entries, Entry{Effect: effect.Effect{Kind: kind, Message: message}, Place: place})
+	s.Entries = append(s.Entries, Entry{Kind: kind, Message: message, Place: place})
 }

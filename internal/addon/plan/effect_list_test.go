@@ -14,8 +14,8 @@ func TestEffects_ListsObjectsAfterDataAndAccess(t *testing.T) {
 		p := &v1alpha1.Plan{Objects: []v1alpha1.ObjectRef{web}}
 		p.Changes.Added, p.Changes.Removed = p.Objects, []v1alpha1.ObjectRef{pvc}
 		AddGenerated(p, "key")
-		addRouteEffect(p, route.Change{Setting: route.Setting{Field: "peers"}}, "narrower")
-		addRouteEffect(p, route.Change{Setting: route.Setting{Field: "access"}, Widens: true}, "wider")
+		addRouteEffect(p, route.Change{Field: "peers"}, "narrower")
+		addRouteEffect(p, route.Change{Field: "access", Widens: true}, "wider")
 		if storesLoss {
 			AddChanges(p, nil, nil)
 		}

@@ -24,7 +24,7 @@ func objects(ids string) (all []v1alpha1.ObjectRef) {
 }
 
 func warningEntry(rule, message string) Entry {
-	e := Entry{Effect: effect.Effect{Kind: effect.Warning, Subject: rule, Message: message}, Place: PlaceWarning}
+	e := Entry{Kind: effect.Warning, Subject: rule, Message: message, Place: PlaceWarning}
 	if rule != "" {
 		e.ID = v1alpha1.DetailGuardrail
 		e.Problem = strings.TrimPrefix(message, rule+": ")
@@ -188,7 +188,7 @@ func TestSummarize_ReadsDetails(t *testing.T) {
 		Warnings: []Notice{{Text: "6"}, {"8", "limits", "Job/a", "9"}},
 		Entries: []Entry{
 			{Effect: effect.OnObject(OpRerun, "Job/a"), Place: PlaceRow},
-			{Effect: effect.Effect{Kind: effect.Other, Subject: "Job/a", Message: "Job/a 10"}, ID: v1alpha1.DetailRerun, Place: PlaceRow},
+			{Kind: effect.Other, Subject: "Job/a", Message: "Job/a 10", ID: v1alpha1.DetailRerun, Place: PlaceRow},
 			warningEntry("", "6"), warningEntry("limits", "limits: 9 (Job/a)"),
 		},
 	}

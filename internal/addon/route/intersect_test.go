@@ -23,9 +23,9 @@ func fillRandomly(t *testing.T, random *rand.Rand, v reflect.Value) {
 		fillRandomly(t, random, v.Index(0))
 		fillRandomly(t, random, v.Index(1))
 	case reflect.Struct:
-		for i := range v.NumField() {
+		for _, field := range v.Fields() {
 			if random.IntN(2) == 0 {
-				fillRandomly(t, random, v.Field(i))
+				fillRandomly(t, random, field)
 			}
 		}
 	default:

@@ -5,16 +5,15 @@ import (
 
 	"zaentrum.io/zae/internal/addon/plan"
 	"zaentrum.io/zae/internal/apitype"
-	"zaentrum.io/zae/internal/base/effect"
 )
 
 func TestReview_MatchesPreview(t *testing.T) {
 	planned := func(digest string, entries ...plan.Entry) *apitype.AddonChart {
 		return &apitype.AddonChart{PlanDigest: digest, PlanSummary: &plan.Summary{Entries: entries}}
 	}
-	shown := plan.Entry{Place: plan.PlaceAlert, Effect: effect.Effect{Message: "shown"}}
-	alert := plan.Entry{Place: plan.PlaceAlert, Effect: effect.Effect{Message: "new"}}
-	remark := plan.Entry{Effect: effect.Effect{Message: "new"}}
+	shown := plan.Entry{Place: plan.PlaceAlert, Message: "shown"}
+	alert := plan.Entry{Place: plan.PlaceAlert, Message: "new"}
+	remark := plan.Entry{Message: "new"}
 
 	tests := []struct {
 		name   string

@@ -41,7 +41,7 @@ func (in *installation) moveJob(service *servicesv1.Service) (*batchv1.Job, erro
 	}
 
 	claim := &corev1.PersistentVolumeClaimVolumeSource{ClaimName: store.SQLiteClaim}
-	pod.Volumes = append(pod.Volumes, corev1.Volume{Name: "registry", VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: claim}})
+	pod.Volumes = append(pod.Volumes, corev1.Volume{Name: "registry", PersistentVolumeClaim: claim})
 	server := pod.Containers[0]
 	pod.Containers = []corev1.Container{{
 		Name:            "move",

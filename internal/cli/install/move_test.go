@@ -30,7 +30,7 @@ func TestDatabaseEffects_SeveralNodes(t *testing.T) {
 	p, _ := newPreflight(t, "url: https://media.invalid")
 	p.targets = []target{{Object: desiredAPI(p.installation)}}
 	for want, name := range []string{"first", "second"} {
-		if err := p.Kube.Create(t.Context(), &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}}); err != nil {
+		if err := p.Kube.Create(t.Context(), &corev1.Node{Name: name}); err != nil {
 			t.Fatal(err)
 		}
 		if effects, err := p.databaseEffects(t.Context()); err != nil || len(effects) != want {

@@ -2,7 +2,6 @@ package install
 
 import (
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/template"
@@ -11,7 +10,7 @@ import (
 // checkPrunedInstance stores what the prune of a template instance leaves.
 func (c *testCluster) checkPrunedInstance() {
 	labels := map[string]string{templatesv1.LabelKept: template.KeptLabel("zaentrum/labs")}
-	c.must(c.kube.Create(c.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "lab-optics", Labels: labels}}))
+	c.must(c.kube.Create(c.Context(), &corev1.Namespace{Name: "lab-optics", Labels: labels}))
 	record := template.KeptRecord{Instance: "labs", Data: []string{"Namespace"}}.Encode("zaentrum")
 	c.must(c.kube.Create(c.Context(), record))
 

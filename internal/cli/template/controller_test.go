@@ -31,7 +31,7 @@ func checkWaitsAreExplained(t *testing.T, c client.Client, config *rest.Config) 
 	expectAll("controller is not installed", "zae install --set templates.enabled=true")
 
 	leases := coordinationclient.NewForConfigOrDie(config).Leases("zaentrum")
-	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Name: template.FieldManager}}
+	lease := &coordinationv1.Lease{Name: template.FieldManager}
 	lease.Spec = coordinationv1.LeaseSpec{HolderIdentity: new("fake"), RenewTime: &metav1.MicroTime{Time: time.Now().Add(-time.Hour)}}
 	lease, err = leases.Create(t.Context(), lease, metav1.CreateOptions{})
 	check(t, err)

@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
@@ -24,7 +23,7 @@ func TestList_NamesOrphanedDataWithoutTheCRDs(t *testing.T) {
 	run(t, "", list).expect(t, 3, "does not serve")
 
 	labels := map[string]string{templatesv1.LabelKept: template.KeptLabel("default/labs")}
-	check(t, c.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "lab-optics", Labels: labels}}))
+	check(t, c.Create(t.Context(), &corev1.Namespace{Name: "lab-optics", Labels: labels}))
 	check(t, c.Create(t.Context(), template.KeptRecord{Instance: "labs", Data: []string{"Namespace"}}.Encode("default")))
 	run(t, "", list).expect(t, 0, "deleted instance default/labs, or of a deleted child Namespace/lab-optics", "kubectl delete namespaces,controllerrevisions.apps")
 }

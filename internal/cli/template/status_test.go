@@ -27,7 +27,7 @@ func checkFamilyStatus(t *testing.T, c client.Client, k string) {
 	run(t, "", "status crews --wait"+k).expect(t, 0, "is Ready", "does not report which version")
 
 	t.Log("a status that predates the Template has not settled")
-	crew := &templatesv1.Template{ObjectMeta: metav1.ObjectMeta{Namespace: "zaentrum", Name: "crew"}}
+	crew := &templatesv1.Template{Namespace: "zaentrum", Name: "crew"}
 	check(t, c.Patch(t.Context(), crew, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"ignoreFields":["spec.hard"]}}`))))
 	updateStatus(t, c, "crew-7", func(i *templatesv1.TemplateInstance) {
 		i.Status.ObservedTemplate = templatesv1.ObservedTemplate{UID: crew.UID, Generation: crew.Generation - 1}

@@ -204,7 +204,7 @@ func TestJob_WaitsForPreviousPods(t *testing.T) {
 	b := newFixture(t)
 	b.mustApply(applytest.Job)
 	pod := func(kind, name string) *corev1.Pod {
-		return &corev1.Pod{ObjectMeta: metav1.ObjectMeta{OwnerReferences: []metav1.OwnerReference{{Kind: kind, Name: name, Controller: new(true)}}}}
+		return &corev1.Pod{OwnerReferences: []metav1.OwnerReference{{Kind: kind, Name: name, Controller: new(true)}}}
 	}
 	pods := []*corev1.Pod{pod("Job", "setup"), pod("Job", "other"), pod("ReplicaSet", "setup")}
 	b.cluster.CachedPods = func(namespace, owner string) []*corev1.Pod {

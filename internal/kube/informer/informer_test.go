@@ -38,21 +38,21 @@ type fakeServer struct {
 }
 
 func pod() *corev1.Pod {
-	return &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "n", Name: "p", ResourceVersion: "1"}}
+	return &corev1.Pod{Namespace: "n", Name: "p", ResourceVersion: "1"}
 }
 
 func streamPod(w *watch.RaceFreeFakeWatcher) {
 	w.Add(pod())
-	w.Action(watch.Bookmark, &corev1.Pod{ObjectMeta: metav1.ObjectMeta{
+	w.Action(watch.Bookmark, &corev1.Pod{
 		ResourceVersion: "1", Annotations: map[string]string{metav1.InitialEventsAnnotationKey: "true"},
-	}})
+	})
 }
 
 func (s *fakeServer) List(context.Context, metav1.ListOptions) (*corev1.PodList, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.requests++
-	return &corev1.PodList{ListMeta: metav1.ListMeta{ResourceVersion: "1"}, Items: []corev1.Pod{*pod()}}, s.listErr
+	return &corev1.PodList{ResourceVersion: "1", Items: []corev1.Pod{*pod()}}, s.listErr
 }
 
 func (s *fakeServer) Watch(ctx context.Context, o metav1.ListOptions) (watch.Interface, error) {

@@ -41,7 +41,7 @@ func (s *SchemaDoc) Pointer(pointer string) *JSONNode {
 	if !ok || n == nil {
 		return nil
 	}
-	for _, token := range strings.Split(strings.TrimPrefix(rest, "/"), "/") {
+	for token := range strings.SplitSeq(strings.TrimPrefix(rest, "/"), "/") {
 		if token == "" {
 			continue
 		}

@@ -135,7 +135,7 @@ func (s *Checker) checkYAML11Keys() {
 		}
 	})
 	for _, in := range s.inputs {
-		for _, name := range strings.Split(in.Path, ".") {
+		for name := range strings.SplitSeq(in.Path, ".") {
 			if yaml11(name) {
 				s.Add(report.Finding{Rule: "yaml11-key", File: source.SchemaFile, Path: in.Path, Message: in.Path + ": the name " + name + " is a boolean in YAML 1.1", Fix: "Rename the property."}, s.Locate(in))
 			}

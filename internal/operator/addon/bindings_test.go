@@ -28,7 +28,7 @@ func (h *fixture) boundExample(usedBy ...any) *v1alpha1.ZaentrumAddon {
 	h.Helper()
 	service := h.mainService()
 	h.must(h.Create(h.Context(), service))
-	applied := servicesv1.Applied{Target: servicesv1.Target{Mode: servicesv1.ModeManaged}, Objects: []servicesv1.ObjectReference{{Kind: "Cluster", Name: "main"}}}
+	applied := servicesv1.Applied{Mode: servicesv1.ModeManaged, Objects: []servicesv1.ObjectReference{{Kind: "Cluster", Name: "main"}}}
 	service.Object["status"] = map[string]any{"phase": "Ready", "usedBy": usedBy, "applied": applied}
 	h.must(h.Status().Update(h.Context(), service))
 	a := h.addon("example", "example", "1.2.0")

@@ -8,7 +8,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -27,8 +26,8 @@ func TestCertificates_Lifecycle(t *testing.T) {
 		h.certificates = addon.CertificatesAddons
 		upstreamtest.InstallCRDs(t, h.config, "cert-manager")
 		h.must(h.Create(t.Context(), &corev1.ConfigMap{
-			ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: certmanager.Settings},
-			Data:       map[string]string{"ingress": "{kind: Ingress, metadata: {name: ADDON_HOST}, spec: {rules: [{host: ADDON_HOST}]}}"},
+			Namespace: h.namespace, Name: certmanager.Settings,
+			Data: map[string]string{"ingress": "{kind: Ingress, metadata: {name: ADDON_HOST}, spec: {rules: [{host: ADDON_HOST}]}}"},
 		}))
 	})
 	routed := func() bool {

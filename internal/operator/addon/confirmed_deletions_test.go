@@ -107,7 +107,7 @@ func TestConfirmedDeletion_NeverAppliesToALaterChange(t *testing.T) {
 			h.waitPhase("db", v1alpha1.PhaseInstalling)
 		},
 		"a guardrail refuses the render that has it": func(h *fixture, setClaim func(string)) {
-			taken := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "db-old"}}
+			taken := &corev1.Service{Namespace: h.namespace, Name: "db-old"}
 			taken.Spec.Ports = []corev1.ServicePort{{Port: 80}}
 			h.must(h.Create(h.Context(), taken))
 			setClaim("old")

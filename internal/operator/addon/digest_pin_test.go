@@ -8,7 +8,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	eventsv1 "k8s.io/api/events/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -162,7 +161,7 @@ func TestMovedTag_RolledOutWithoutReview(t *testing.T) {
 	// A recreated addon follows the tag again.
 	h.must(h.Delete(t.Context(), h.getAddon("moving")))
 	h.waitDeleted("moving")
-	h.collect(got.UID, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "moving-b"}}, &corev1.Service{ObjectMeta: metav1.ObjectMeta{Name: "moving"}})
+	h.collect(got.UID, &corev1.ConfigMap{Name: "moving-b"}, &corev1.Service{Name: "moving"})
 	got = h.create(h.addon("moving", "moving", "1.0.0"), v1alpha1.PhaseReady)
 	if got.Status.Reviewed != nil || !h.exists(&corev1.ConfigMap{}, "moving-c") {
 		t.Errorf("reviewed: %v", got.Status.Reviewed)

@@ -3,7 +3,6 @@ package addon
 import (
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
@@ -29,7 +28,7 @@ func TestOnlyProxyConnects(t *testing.T) {
 		"another namespace": {"other", alone, alone, false},
 		"without the flag":  {"", alone, alone, false},
 	} {
-		addon := &v1alpha1.ZaentrumAddon{ObjectMeta: metav1.ObjectMeta{Namespace: "zae", Name: "notes"}}
+		addon := &v1alpha1.ZaentrumAddon{Namespace: "zae", Name: "notes"}
 		addon.Spec.Route = &tc.desired
 		addon.Status.Route = &v1alpha1.RouteStatus{Route: tc.deployed}
 		fakeCache := fake.NewClientBuilder().WithScheme(scheme).WithObjects(addon).Build()

@@ -10,7 +10,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	eventsv1 "k8s.io/api/events/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -182,7 +181,7 @@ func TestDrift_UnrepairableObjectDoesNotBlockOthers(t *testing.T) {
 
 	h.edit(edited, "b-edited", `{"data":{"a":"edited"}}`)
 	h.waitCorrections(1)
-	h.must(h.Delete(t.Context(), &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "app"}}))
+	h.must(h.Delete(t.Context(), &corev1.Service{Namespace: h.namespace, Name: "app"}))
 	h.waitCorrections(2)
 	if !h.exists(&corev1.Service{}, "app") || !h.exists(edited, "b-edited") || edited.Data["a"] != "desired" {
 		t.Errorf("the other objects were not repaired: %v", edited.Data)

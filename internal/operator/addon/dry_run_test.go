@@ -7,7 +7,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
 )
@@ -41,7 +40,7 @@ func TestDryRun_ReusedBetweenPlanAndInstall(t *testing.T) {
 			want := v1alpha1.PhaseReady
 			if tc.taken {
 				want = v1alpha1.PhaseFailed
-				h.must(h.Create(h.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "second"}}))
+				h.must(h.Create(h.Context(), &corev1.ConfigMap{Namespace: h.namespace, Name: "second"}))
 			}
 			if tc.refused {
 				want = v1alpha1.PhaseFailed

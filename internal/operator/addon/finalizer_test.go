@@ -245,7 +245,7 @@ func TestKeepValues_SkippedInTerminatingNamespace(t *testing.T) {
 	})
 	h.waitFinalizer("example", true)
 	// No namespace controller runs here: its contents stay until the test deletes them.
-	h.must(h.Delete(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: h.namespace}}))
+	h.must(h.Delete(t.Context(), &corev1.Namespace{Name: h.namespace}))
 	h.must(h.Delete(t.Context(), a))
 	h.waitDeleted("example")
 	for _, name := range []string{"zaentrum-addon-example-values-a", "zaentrum-addon-example-generated"} {
@@ -269,7 +269,7 @@ func TestKeepValues_NamespaceDeletionRemovesFinalizer(t *testing.T) {
 		h.waitFinalizer(name, true)
 	}
 	// No namespace controller runs here, so the addons remain.
-	h.must(h.Delete(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: h.namespace}}))
+	h.must(h.Delete(t.Context(), &corev1.Namespace{Name: h.namespace}))
 	for _, name := range []string{"example", "other"} {
 		h.waitFinalizer(name, false)
 		if a := h.getAddon(name); a.DeletionTimestamp != nil || a.Annotations[v1alpha1.AnnotationKeepValues] != "true" {
@@ -295,17 +295,17 @@ func TestKeepValues_RecreatedNamespace(t *testing.T) {
 	first := h.create(keep(), v1alpha1.PhaseReady)
 	h.waitFinalizer("tidy", true)
 	// Simulate the namespace controller.
-	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: h.namespace}}
+	ns := &corev1.Namespace{Name: h.namespace}
 	h.must(h.Delete(t.Context(), ns))
 	h.waitFinalizer("tidy", false)
 	h.must(h.Delete(t.Context(), first))
 	h.waitDeleted("tidy")
-	h.collect(first.UID, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "tidy"}}, &corev1.Service{ObjectMeta: metav1.ObjectMeta{Name: "tidy"}})
+	h.collect(first.UID, &corev1.ConfigMap{Name: "tidy"}, &corev1.Service{Name: "tidy"})
 	h.must(h.Get(t.Context(), client.ObjectKeyFromObject(ns), ns))
 	ns.Spec.Finalizers = nil
 	h.must(h.SubResource("finalize").Update(t.Context(), ns))
 	wait.For(h, func() error {
-		if err := h.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: h.namespace}}); err != nil {
+		if err := h.Create(t.Context(), &corev1.Namespace{Name: h.namespace}); err != nil {
 			return err
 		}
 		return nil

@@ -6,7 +6,6 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
 )
@@ -15,7 +14,7 @@ func TestStop_PreservesModesOnlyForARestore(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t, withRepository)
 	h.must(h.Create(t.Context(), &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "backups"}, StringData: map[string]string{"RESTIC_PASSWORD": "unused"},
+		Namespace: h.namespace, Name: "backups", StringData: map[string]string{"RESTIC_PASSWORD": "unused"},
 	}))
 	h.ready(h.example())
 	preserves := func() bool {

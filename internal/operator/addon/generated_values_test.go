@@ -170,7 +170,7 @@ func TestGenerated_ReusesKeptValues(t *testing.T) {
 		}
 		return nil
 	})
-	h.collect(a.UID, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "gen-env"}}, &corev1.Service{ObjectMeta: metav1.ObjectMeta{Name: "gen"}})
+	h.collect(a.UID, &corev1.Secret{Name: "gen-env"}, &corev1.Service{Name: "gen"})
 	h.waitPhase("gen", v1alpha1.PhaseReady)
 	if got := h.renderedData("gen"); string(got["key"]) != first || len(got["second"]) != 64 {
 		t.Errorf("the kept value is used: %t, and the new one was made: %t", string(got["key"]) == first, len(got["second"]) == 64)
@@ -214,8 +214,8 @@ func TestGenerated_NothingCreatedForDeletedAddon(t *testing.T) {
 	job := "apiVersion: batch/v1\nkind: Job\nmetadata: {name: gone-job}\nspec:\n  template:\n    spec:\n" +
 		"      restartPolicy: Never\n      containers: [{name: c, image: \"x:1\"}]\n"
 	for path, made := range map[string]client.Object{
-		"zaentrumaddons/gone": &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: v1alpha1.GeneratedSecretName("gone")}},
-		"jobs/gone-job":       &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Name: "gone-job"}},
+		"zaentrumaddons/gone": &corev1.Secret{Name: v1alpha1.GeneratedSecretName("gone")},
+		"jobs/gone-job":       &batchv1.Job{Name: "gone-job"},
 	} {
 		t.Run(path, func(t *testing.T) {
 			t.Parallel()
@@ -307,14 +307,14 @@ func TestGenerated_RefusesUnlabeledSecret(t *testing.T) {
 func TestGenerated_ReportsStoreFailure(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)
-	quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "no-more"}}
+	quota := &corev1.ResourceQuota{Namespace: h.namespace, Name: "no-more"}
 	quota.Spec.Hard = corev1.ResourceList{"count/secrets": resource.MustParse("1")}
 	quota.Status.Hard = quota.Spec.Hard
 	a := h.example()
 	h.must(h.Create(h.Context(), quota))
 	quota.Status = corev1.ResourceQuotaStatus{Hard: quota.Spec.Hard, Used: corev1.ResourceList{"count/secrets": resource.MustParse("1")}}
 	h.must(h.Status().Update(h.Context(), quota))
-	h.waitQuotaEnforced(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, GenerateName: "probe-"}})
+	h.waitQuotaEnforced(&corev1.Secret{Namespace: h.namespace, GenerateName: "probe-"})
 	h.must(h.Create(h.Context(), a))
 	h.waitMessage("example", v1alpha1.PhaseFailed, "generated values: cannot write Secret zaentrum-addon-example-generated: Forbidden; it exceeds ResourceQuota no-more")
 	h.must(h.Delete(h.Context(), quota))

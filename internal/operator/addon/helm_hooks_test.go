@@ -23,9 +23,7 @@ func (h *fixture) createReleaseRecord(release, kind, hook string) {
 	h.must(err)
 	h.must(w.Close())
 	h.must(h.Create(h.Context(), &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: h.namespace, Name: "sh.helm.release.v1." + release + ".v1", Labels: map[string]string{"owner": "helm", "name": release},
-		},
+		Namespace: h.namespace, Name: "sh.helm.release.v1." + release + ".v1", Labels: map[string]string{"owner": "helm", "name": release},
 		StringData: map[string]string{"release": base64.StdEncoding.EncodeToString(zipped.Bytes())},
 	}))
 }
@@ -35,7 +33,7 @@ func TestAdopt_OnlyHooksThatTheReleaseRecords(t *testing.T) {
 	h := newFixture(t)
 	h.pushChart("hooked", "1.0.0", "apiVersion: v1\nkind: Secret\nmetadata:\n  name: hooked\n  annotations: {helm.sh/hook: pre-install}\nstringData: {user: app}\n")
 	hook := &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "hooked", Annotations: map[string]string{"helm.sh/hook": "pre-install"}},
+		Namespace: h.namespace, Name: "hooked", Annotations: map[string]string{"helm.sh/hook": "pre-install"},
 		StringData: map[string]string{"user": "app"},
 	}
 	h.must(h.Create(t.Context(), hook))

@@ -124,7 +124,7 @@ func TestHistory_HealthyOnlyAfterJobsAndAtomicVerdict(t *testing.T) {
 		"atomic install undecided":       {phase: v1alpha1.PhaseReady, job: v1alpha1.JobComplete, atomic: v1alpha1.AtomicPending},
 		"suspended after atomic install": {phase: v1alpha1.PhasePlanned, job: v1alpha1.JobComplete, atomic: v1alpha1.AtomicSucceeded, is: true},
 	} {
-		a := &v1alpha1.ZaentrumAddon{ObjectMeta: metav1.ObjectMeta{Generation: 2}}
+		a := &v1alpha1.ZaentrumAddon{Generation: 2}
 		request, _ := json.Marshal(v1alpha1.AtomicRequest{State: test.atomic, Generation: 2, Current: 2})
 		a.Annotations = map[string]string{v1alpha1.AnnotationAtomic: string(request)}
 		s := v1alpha1.ZaentrumAddonStatus{

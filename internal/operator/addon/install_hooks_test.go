@@ -11,7 +11,6 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
@@ -79,7 +78,7 @@ func (h *fixture) removeWrapper() {
 	a := h.getAddon("jobs")
 	h.must(h.Delete(h.Context(), a))
 	h.waitDeleted("jobs")
-	h.collect(a.UID, &corev1.Service{ObjectMeta: metav1.ObjectMeta{Name: "jobs"}}, &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Name: "setup"}})
+	h.collect(a.UID, &corev1.Service{Name: "jobs"}, &batchv1.Job{Name: "setup"})
 	h.waitFor("the Job is collected", func() bool { return h.jobUID() == "" })
 }
 
@@ -179,7 +178,7 @@ func TestInstallHook_AdoptionDeletesOnlyTheReleasesJob(t *testing.T) {
 	h := newFixture(t)
 	h.pushWrapper(hookJob("post-install"))
 	leftover := &batchv1.Job{
-		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "setup", Annotations: map[string]string{"helm.sh/hook": "post-install"}},
+		Namespace: h.namespace, Name: "setup", Annotations: map[string]string{"helm.sh/hook": "post-install"},
 	}
 	leftover.Spec.Template.Spec = corev1.PodSpec{RestartPolicy: corev1.RestartPolicyNever, Containers: []corev1.Container{{Name: "setup", Image: "example/setup:1"}}}
 	h.must(h.Create(t.Context(), leftover))
@@ -208,7 +207,7 @@ func TestInstallHook_OnKeptVolume(t *testing.T) {
 		"completed":      {firstRun: batchv1.JobComplete},
 		"pending":        {firstRun: batchv1.JobFailed, runs: true},
 		"record deleted": {firstRun: batchv1.JobComplete, deletes: recordObject("", "jobs")},
-		"PVC deleted":    {firstRun: batchv1.JobComplete, deletes: &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: "data"}}, runs: true},
+		"PVC deleted":    {firstRun: batchv1.JobComplete, deletes: &corev1.PersistentVolumeClaim{Name: "data"}, runs: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

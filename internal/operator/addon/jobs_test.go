@@ -125,7 +125,7 @@ func (h *fixture) endJob(how batchv1.JobConditionType) string {
 
 func (h *fixture) deleteJob() {
 	h.Helper()
-	h.must(h.Delete(h.Context(), &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "setup"}}, client.PropagationPolicy(metav1.DeletePropagationBackground)))
+	h.must(h.Delete(h.Context(), &batchv1.Job{Namespace: h.namespace, Name: "setup"}, client.PropagationPolicy(metav1.DeletePropagationBackground)))
 }
 
 func (h *fixture) jobFinalizers(list ...string) {
@@ -269,7 +269,7 @@ func TestJob_RunsForRecreatedAddon(t *testing.T) {
 	former := h.getAddon("jobs")
 	h.must(h.Delete(t.Context(), former))
 	h.deleteJob()
-	h.collect(former.UID, &corev1.Service{ObjectMeta: metav1.ObjectMeta{Name: "jobs"}}, &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Name: "setup"}})
+	h.collect(former.UID, &corev1.Service{Name: "jobs"}, &batchv1.Job{Name: "setup"})
 	a := h.addon("jobs", "jobs", "1.0.0")
 	a.Spec.Values = &runtime.RawExtension{Raw: []byte(`{"job":true,"tag":1}`)}
 	h.create(a, v1alpha1.PhaseReady)

@@ -81,7 +81,7 @@ func addonOrName(ctx context.Context, from client.Reader, key client.ObjectKey) 
 	addon := &v1alpha1.ZaentrumAddon{}
 	err := from.Get(ctx, key, addon)
 	if apierrors.IsNotFound(err) {
-		return &v1alpha1.ZaentrumAddon{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}}, nil
+		return &v1alpha1.ZaentrumAddon{Namespace: key.Namespace, Name: key.Name}, nil
 	}
 	return addon, err
 }

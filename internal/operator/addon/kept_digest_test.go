@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/operator/addon/charts"
@@ -40,7 +39,7 @@ func (h *fixture) expectApplied(renders string) {
 
 // occupy blocks the plan of a chart that renders a ConfigMap.
 func (h *fixture) occupy(configMap string) (release func()) {
-	object := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: configMap}}
+	object := &corev1.ConfigMap{Namespace: h.namespace, Name: configMap}
 	h.must(h.Create(h.Context(), object))
 	return func() { h.must(h.Delete(h.Context(), object)) }
 }

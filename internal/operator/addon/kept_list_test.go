@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -21,12 +20,12 @@ func withKeptClaims(claims int) *fake.ClientBuilder {
 	builder := fake.NewClientBuilder().WithScheme(operator.Scheme())
 	builder.WithIndex(&corev1.Secret{}, resources.IndexAddon, func(client.Object) []string { return nil })
 	for i := range claims {
-		builder.WithObjects(&corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{
+		builder.WithObjects(&corev1.PersistentVolumeClaim{
 			Namespace:   "zaentrum",
 			Name:        "data-" + string(rune('a'+i)),
 			Labels:      map[string]string{v1alpha1.LabelAddon: "notes", v1alpha1.LabelManagedBy: v1alpha1.ManagedBy},
 			Annotations: map[string]string{v1alpha1.AnnotationOwner: v1alpha1.OwnerKept},
-		}})
+		})
 	}
 	return builder
 }
@@ -34,10 +33,10 @@ func withKeptClaims(claims int) *fake.ClientBuilder {
 func TestListKept_NamesTheChart(t *testing.T) {
 	const record = `{"formatVersion":1,"updatedAt":"2026-01-02T03:04:05Z","revision":{"chartName":"memos","version":"1.2.0","valuesLeftOut":true}}`
 	cluster := withKeptClaims(1).WithObjects(&corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "zaentrum", Name: v1alpha1.RecordName("notes")},
-		Data:       map[string]string{"record.json": record},
+		Namespace: "zaentrum", Name: v1alpha1.RecordName("notes"),
+		Data: map[string]string{"record.json": record},
 	}).Build()
-	r := &reconciler{planner: &planner{environment: environment{live: cluster}, client: cluster}}
+	r := &reconciler{planner: &planner{live: cluster, client: cluster}}
 
 	status, err := r.listKept(t.Context(), "zaentrum")
 	if err != nil {
@@ -53,16 +52,16 @@ func keptName(name, chart string) []client.Object {
 	labels := map[string]string{v1alpha1.LabelAddon: name, v1alpha1.LabelManagedBy: v1alpha1.ManagedBy}
 	record := `{"formatVersion":1,"updatedAt":"2026-01-02T03:04:05Z","addonUID":"1","services":["postgres/db"],"revision":{"chartName":"` + chart + `","version":"1.2.0","valuesLeftOut":true}}`
 	objects := []client.Object{&corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "zaentrum", Name: v1alpha1.RecordName(name), Labels: labels},
-		Data:       map[string]string{"record.json": record},
+		Namespace: "zaentrum", Name: v1alpha1.RecordName(name), Labels: labels,
+		Data: map[string]string{"record.json": record},
 	}}
 	for _, suffix := range []string{"-a", "-b"} {
-		objects = append(objects, &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{
+		objects = append(objects, &corev1.PersistentVolumeClaim{
 			Namespace:   "zaentrum",
 			Name:        name + suffix,
 			Labels:      labels,
 			Annotations: map[string]string{v1alpha1.AnnotationOwner: v1alpha1.OwnerKept},
-		}})
+		})
 	}
 	return objects
 }
@@ -84,7 +83,7 @@ func TestListKept_SendsTheSameRequestsForAnyNumberOfNames(t *testing.T) {
 				return c.List(ctx, into, opts...)
 			},
 		})
-		r := &reconciler{planner: &planner{environment: environment{live: live}, client: cache}}
+		r := &reconciler{planner: &planner{live: live, client: cache}}
 
 		status, err := r.listKept(t.Context(), "zaentrum")
 		if err != nil {
@@ -106,7 +105,7 @@ func TestListKept_IgnoresAnOutdatedCache(t *testing.T) {
 	live := withKeptClaims(0).WithObjects(current...).Build()
 	for name, cached := range map[string][]client.Object{"an older record": keptName("notes", "older"), "no record": nil} {
 		cache := withKeptClaims(0).WithObjects(cached...).Build()
-		r := &reconciler{planner: &planner{environment: environment{live: live}, client: cache}}
+		r := &reconciler{planner: &planner{live: live, client: cache}}
 
 		status, err := r.listKept(t.Context(), "zaentrum")
 		if err != nil {

@@ -67,7 +67,7 @@ func (h *fixture) record(addon string) *kept.Record {
 }
 
 func recordObject(namespace, addon string) *corev1.ConfigMap {
-	return &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: v1alpha1.RecordName(addon)}}
+	return &corev1.ConfigMap{Namespace: namespace, Name: v1alpha1.RecordName(addon)}
 }
 
 // refuseWrites answers the writes to a path as an admission policy or a quota would.

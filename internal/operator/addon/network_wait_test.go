@@ -123,10 +123,10 @@ func TestNetworkWait_Container(t *testing.T) {
 	if !equality.Semantic.DeepEqual(wait.Resources, *want) {
 		t.Errorf("the container has the resources %v, want %v", wait.Resources, *want)
 	}
-	h.must(h.Patch(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: h.namespace}},
+	h.must(h.Patch(t.Context(), &corev1.Namespace{Name: h.namespace},
 		client.RawPatch(client.Merge.Type(), []byte(`{"metadata":{"labels":{"pod-security.kubernetes.io/enforce":"restricted"}}}`))))
 	h.waitFor("the level is enforced", func() bool {
-		unsafe := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "unsafe"}, Spec: *spec.DeepCopy()}
+		unsafe := &corev1.Pod{Namespace: h.namespace, Name: "unsafe", Spec: *spec.DeepCopy()}
 		unsafe.Spec.InitContainers[0].SecurityContext = nil
 		return strings.Contains(fmt.Sprint(h.Create(t.Context(), unsafe, client.DryRunAll)), "violates PodSecurity")
 	})

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
 	"zaentrum.io/zae/internal/test/wait"
@@ -35,7 +34,7 @@ func TestNondeterministic_AppliedOncePerResync(t *testing.T) {
 		t.Error("the ConfigMap was reapplied before a resync")
 	}
 	// A deleted object is restored immediately, with the same content.
-	h.must(h.Delete(t.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "random"}}))
+	h.must(h.Delete(t.Context(), &corev1.ConfigMap{Namespace: h.namespace, Name: "random"}))
 	wait.For(h, func() error {
 		if !h.exists(&corev1.ConfigMap{}, "random") {
 			return errors.New("the deleted object was not restored")

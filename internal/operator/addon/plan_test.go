@@ -9,7 +9,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -122,12 +121,12 @@ func TestPlan_BlockedByDryRun(t *testing.T) {
 	}
 
 	// Deleting a quota produces no watch event, so the addon must recover by retrying.
-	quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "q"}, Spec: corev1.ResourceQuotaSpec{Hard: corev1.ResourceList{"count/configmaps": {}}}}
+	quota := &corev1.ResourceQuota{Namespace: h.namespace, Name: "q", Spec: corev1.ResourceQuotaSpec{Hard: corev1.ResourceList{"count/configmaps": {}}}}
 	h.must(h.Create(t.Context(), quota))
 	quota.Status = corev1.ResourceQuotaStatus{Hard: quota.Spec.Hard, Used: quota.Spec.Hard}
 	h.must(h.Status().Update(t.Context(), quota))
 	h.pushChart("full", "1.0.0", configMap("full-a"))
-	h.waitQuotaEnforced(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, GenerateName: "probe-"}})
+	h.waitQuotaEnforced(&corev1.ConfigMap{Namespace: h.namespace, GenerateName: "probe-"})
 	a = h.create(h.addon("full", "full", "1.0.0"), v1alpha1.PhaseFailed)
 	if d := cmp.Diff([]string{"ConfigMap/full-a: not accepted by the cluster (Forbidden); it exceeds ResourceQuota q"}, a.Status.Plan.Violations); d != "" || h.exists(&corev1.Service{}, "full") {
 		t.Error(d)

@@ -26,15 +26,13 @@ import (
 func (h *fixture) pod(name, kind, controller string, uid types.UID, template corev1.PodTemplateSpec) *corev1.Pod {
 	h.Helper()
 	p := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: h.namespace, Name: name, Labels: template.Labels, Annotations: template.Annotations,
-			OwnerReferences: []metav1.OwnerReference{{APIVersion: "v1", Kind: kind, Name: controller, UID: uid, Controller: new(true)}},
-		},
-		Spec: template.Spec,
+		Namespace: h.namespace, Name: name, Labels: template.Labels, Annotations: template.Annotations,
+		OwnerReferences: []metav1.OwnerReference{{APIVersion: "v1", Kind: kind, Name: controller, UID: uid, Controller: new(true)}},
+		Spec:            template.Spec,
 	}
 	// No service account controller runs here.
 	p.Spec.ServiceAccountName = "default"
-	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "default"}}
+	account := &corev1.ServiceAccount{Namespace: h.namespace, Name: "default"}
 	h.must(client.IgnoreAlreadyExists(h.Create(h.Context(), account)))
 	h.must(h.Create(h.Context(), p))
 	return p

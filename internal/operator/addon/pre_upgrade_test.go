@@ -315,8 +315,8 @@ func TestPreUpgrade_OldVersionStartsAgainAfterTheBackup(t *testing.T) {
 	release()
 	h.waitFor("the change waits again", waitsForBackup)
 	h.must(h.Create(t.Context(), &v1alpha1.ZaentrumBackupTask{
-		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "skip"},
-		Spec:       v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionSkip, Addon: "jobs"},
+		Namespace: h.namespace, Name: "skip",
+		Spec: v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionSkip, Addon: "jobs"},
 	}))
 
 	h.waitMessage("jobs", v1alpha1.PhaseInstalling, "waiting for the deployed version to become ready")
@@ -383,8 +383,8 @@ func TestPreUpgrade_EditedValuesObjectIsAnUpgrade(t *testing.T) {
 	t.Parallel()
 	h := newFixture(t)
 	source := &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "zaentrum-addon-jobs-tag", Labels: map[string]string{v1alpha1.LabelAddon: "jobs"}},
-		Data:       map[string]string{"tag": "1"},
+		Namespace: h.namespace, Name: "zaentrum-addon-jobs-tag", Labels: map[string]string{v1alpha1.LabelAddon: "jobs"},
+		Data: map[string]string{"tag": "1"},
 	}
 	h.must(h.Create(t.Context(), source))
 	h.installMigrating(func(a *v1alpha1.ZaentrumAddon) {

@@ -23,8 +23,8 @@ import (
 func (h *fixture) createPreview(a *v1alpha1.ZaentrumAddon, secret string) *v1alpha1.ZaentrumAddonPreview {
 	h.Helper()
 	p := &v1alpha1.ZaentrumAddonPreview{
-		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: fmt.Sprint("p-", h.clock.now().UnixNano())},
-		Spec:       v1alpha1.PreviewSpec{Addon: a.Name, Proposed: *a.Spec.DeepCopy(), Secret: secret},
+		Namespace: h.namespace, Name: fmt.Sprint("p-", h.clock.now().UnixNano()),
+		Spec: v1alpha1.PreviewSpec{Addon: a.Name, Proposed: *a.Spec.DeepCopy(), Secret: secret},
 	}
 	h.must(h.Create(h.Context(), p))
 	return p
@@ -33,9 +33,9 @@ func (h *fixture) createPreview(a *v1alpha1.ZaentrumAddon, secret string) *v1alp
 func (h *fixture) createPreviewSecret(p *v1alpha1.ZaentrumAddonPreview, key, value string) {
 	h.Helper()
 	h.must(h.Create(h.Context(), &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: p.Spec.Secret, OwnerReferences: []metav1.OwnerReference{{
+		Namespace: h.namespace, Name: p.Spec.Secret, OwnerReferences: []metav1.OwnerReference{{
 			APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.KindZaentrumAddonPreview, Name: p.Name, UID: p.UID,
-		}}},
+		}},
 		StringData: map[string]string{key: value},
 	}))
 }

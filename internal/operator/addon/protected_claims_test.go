@@ -72,7 +72,7 @@ func (h *fixture) previewKeepData(spec v1alpha1.ZaentrumAddonSpec, value string)
 func (h *fixture) previewDB(spec v1alpha1.PreviewSpec) *v1alpha1.Plan {
 	h.Helper()
 	spec.Addon = "db"
-	p := &v1alpha1.ZaentrumAddonPreview{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, GenerateName: "p-"}, Spec: spec}
+	p := &v1alpha1.ZaentrumAddonPreview{Namespace: h.namespace, GenerateName: "p-", Spec: spec}
 	h.must(h.Create(h.Context(), p))
 	return h.waitPreview(p, v1alpha1.PhasePlanned).Plan
 }

@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -58,11 +57,11 @@ func TestPrune_ReportsUndeletableObjects(t *testing.T) {
 	}{
 		"a finalizer": {
 			func(h *fixture) {
-				h.must(h.Patch(h.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "pr-a"}},
+				h.must(h.Patch(h.Context(), &corev1.ConfigMap{Namespace: h.namespace, Name: "pr-a"},
 					client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":["example.org/hold"]}}`))))
 			},
 			func(h *fixture) {
-				h.must(h.Patch(h.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "pr-a"}},
+				h.must(h.Patch(h.Context(), &corev1.ConfigMap{Namespace: h.namespace, Name: "pr-a"},
 					client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`))))
 			},
 		},
@@ -118,7 +117,7 @@ func TestApply_ConcurrentCreateIsViolation(t *testing.T) {
 	var appeared atomic.Bool
 	h.api.hook(func(r *http.Request) *http.Response {
 		if isWrite(r) && resourcePath(r) == "configmaps/pr-b" && appeared.CompareAndSwap(false, true) {
-			theirs := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "pr-b"}, Data: map[string]string{"a": "theirs"}}
+			theirs := &corev1.ConfigMap{Namespace: h.namespace, Name: "pr-b", Data: map[string]string{"a": "theirs"}}
 			if err := h.Create(r.Context(), theirs); err != nil {
 				t.Error(err)
 			}

@@ -123,7 +123,7 @@ func withoutOwner(rules []rbacv1.PolicyRule, less granted) []rbacv1.PolicyRule {
 // serviceAccount creates a service account and returns its client config.
 func (c *rbacSuite) serviceAccount(h *fixture) *rest.Config {
 	h.Helper()
-	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "zae-operator"}}
+	account := &corev1.ServiceAccount{Namespace: h.namespace, Name: "zae-operator"}
 	h.must(h.Create(h.Context(), account))
 	token := &authenticationv1.TokenRequest{}
 	h.must(h.SubResource("token").Create(h.Context(), account, token))
@@ -258,7 +258,7 @@ func (c *rbacSuite) newFixture(t *testing.T) *fixture {
 		t.Fatal(err)
 	}
 	h := &fixture{T: t, Client: admin, registry: c.registry, log: &lockedBuffer{}, clock: &clock{}}
-	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "rights-"}}
+	ns := &corev1.Namespace{GenerateName: "rights-"}
 	h.must(admin.Create(t.Context(), ns))
 	h.namespace = ns.Name
 	h.must(admin.Create(t.Context(), h.platform("platform")))
@@ -325,7 +325,7 @@ func (l *rbacFixture) pickProbeAddr() string {
 // grant sets the Role's rules and waits until they take effect.
 func (h *fixture) grant(rules []rbacv1.PolicyRule) {
 	h.Helper()
-	role := &rbacv1.Role{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "zae-operator"}, Rules: rules}
+	role := &rbacv1.Role{Namespace: h.namespace, Name: "zae-operator", Rules: rules}
 	err := h.Create(h.Context(), role)
 	if apierrors.IsAlreadyExists(err) {
 		err = h.Update(h.Context(), role)

@@ -10,7 +10,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -138,8 +137,8 @@ func (l *rbacFixture) runLifecycle(permission granted) bool {
 func (l *rbacFixture) runBackupTask(permission granted) bool {
 	l.Helper()
 	task := &v1alpha1.ZaentrumBackupTask{
-		ObjectMeta: metav1.ObjectMeta{Namespace: l.namespace, Name: "list"},
-		Spec:       v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionList, Addon: "example"},
+		Namespace: l.namespace, Name: "list",
+		Spec: v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionList, Addon: "example"},
 	}
 	l.must(l.Create(l.Context(), task))
 	reported := func() bool {

@@ -196,7 +196,7 @@ func TestReconcile_WaitsForPreviousAddonsObjects(t *testing.T) {
 	// The old objects remain until collect is called.
 	h.must(h.Create(t.Context(), h.addon("again", "again", "1.0.0")))
 	h.waitMessage("again", "", "waiting for the previous")
-	h.collect(first.UID, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "again-a"}}, &corev1.Service{ObjectMeta: metav1.ObjectMeta{Name: "again"}})
+	h.collect(first.UID, &corev1.ConfigMap{Name: "again-a"}, &corev1.Service{Name: "again"})
 	h.waitPhase("again", v1alpha1.PhaseReady)
 }
 

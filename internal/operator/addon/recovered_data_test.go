@@ -7,7 +7,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
 )
@@ -16,12 +15,10 @@ import (
 func (h *fixture) recoverClaim(addon string) *corev1.PersistentVolumeClaim {
 	h.Helper()
 	claim := &corev1.PersistentVolumeClaim{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace:   h.namespace,
-			Name:        "recovered",
-			Labels:      map[string]string{v1alpha1.LabelAddon: addon, v1alpha1.LabelManagedBy: v1alpha1.ManagedBy, v1alpha1.LabelBackupTask: "restore"},
-			Annotations: map[string]string{v1alpha1.AnnotationOwner: v1alpha1.OwnerKept, v1alpha1.AnnotationKept: "true"},
-		},
+		Namespace:   h.namespace,
+		Name:        "recovered",
+		Labels:      map[string]string{v1alpha1.LabelAddon: addon, v1alpha1.LabelManagedBy: v1alpha1.ManagedBy, v1alpha1.LabelBackupTask: "restore"},
+		Annotations: map[string]string{v1alpha1.AnnotationOwner: v1alpha1.OwnerKept, v1alpha1.AnnotationKept: "true"},
 		Spec: corev1.PersistentVolumeClaimSpec{
 			AccessModes: []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce},
 			Resources:   corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("1Gi")}},

@@ -111,7 +111,7 @@ func TestRegistry_MissingChartIsMaintainedFromCache(t *testing.T) {
 			h.waitPhase("tiny", v1alpha1.PhaseReady)
 
 			failure.Store(int64(code))
-			h.must(h.Delete(t.Context(), &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "tiny"}}))
+			h.must(h.Delete(t.Context(), &corev1.Service{Namespace: h.namespace, Name: "tiny"}))
 			h.waitCorrections(1)
 			h.waitMessage("tiny", v1alpha1.PhaseReady, "using the cached archive")
 			h.waitMessage("tiny", v1alpha1.PhaseReady, "not found")

@@ -42,7 +42,7 @@ func (h *fixture) planRestore(name, secretValues string, deletions ...string) v1
 func newRestoreFixture(t *testing.T) *fixture {
 	h := newFixture(t, withRepository)
 	h.must(h.Create(t.Context(), &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "backups"}, StringData: map[string]string{"RESTIC_PASSWORD": "unused"},
+		Namespace: h.namespace, Name: "backups", StringData: map[string]string{"RESTIC_PASSWORD": "unused"},
 	}))
 	return h
 }

@@ -50,8 +50,8 @@ func (h *fixture) restoreRecordedNotes(recorded *v1alpha1.ZaentrumAddon) v1alpha
 	h.Helper()
 	h.secret("backups", "", map[string]string{"RESTIC_PASSWORD": "unused"})
 	task := &v1alpha1.ZaentrumBackupTask{
-		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "restore"},
-		Spec:       v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionRestore, Addon: "notes", Confirmed: true},
+		Namespace: h.namespace, Name: "restore",
+		Spec: v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionRestore, Addon: "notes", Confirmed: true},
 	}
 	h.must(h.Create(h.Context(), task))
 	h.waitFor("the task reads the repository", func() bool { return h.exists(task, task.Name) && task.Status.Message != "" })

@@ -5,7 +5,6 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
 )
@@ -13,12 +12,12 @@ import (
 // restoreData does to the addon "jobs" what a restore of only the data does, from the stop to the start.
 func (h *fixture) restoreData() {
 	h.Helper()
-	stop := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{
+	stop := &corev1.Secret{
 		Namespace:   h.namespace,
 		Name:        v1alpha1.ValuesObjectPrefix("jobs") + "stop-0000beef",
 		Labels:      map[string]string{v1alpha1.LabelAddon: "jobs"},
 		Annotations: map[string]string{v1alpha1.AnnotationStop: "restore/jobs:0000beef"},
-	}}
+	}
 	marker := stop.DeepCopy()
 	h.must(h.Create(h.Context(), stop))
 	h.waitTags("web:1- worker:1-")

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/api/v1alpha1"
 )
@@ -16,8 +15,8 @@ func (h *fixture) recordNotes() *v1alpha1.ZaentrumAddon {
 	h.Helper()
 	h.secret("backups", "", map[string]string{"RESTIC_PASSWORD": "unused"})
 	task := &v1alpha1.ZaentrumBackupTask{
-		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "backup"},
-		Spec:       v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionBackup, Addon: "notes"},
+		Namespace: h.namespace, Name: "backup",
+		Spec: v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionBackup, Addon: "notes"},
 	}
 	h.must(h.Create(h.Context(), task))
 	blob := &corev1.Secret{}

@@ -110,7 +110,7 @@ func TestSchedule_ValidationMatchesTheAPIServer(t *testing.T) {
 	h := newFixture(t)
 	h.installScheduled()
 	check := func(expression, zone string, valid bool) {
-		cronJob := &batchv1.CronJob{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "probe"}, Spec: h.cronJob().Spec}
+		cronJob := &batchv1.CronJob{Namespace: h.namespace, Name: "probe", Spec: h.cronJob().Spec}
 		cronJob.Spec.Schedule = expression
 		cronJob.Spec.TimeZone = &zone
 		if err := h.Create(t.Context(), cronJob, client.DryRunAll); (err == nil) != valid {
@@ -265,8 +265,8 @@ func TestSchedule_WaitingBackupSuspendsIt(t *testing.T) {
 	h.waitLastRun(run, v1alpha1.JobRunning)
 
 	task := &v1alpha1.ZaentrumBackupTask{
-		ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "nightly"},
-		Spec:       v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionBackup, Addon: "shop"},
+		Namespace: h.namespace, Name: "nightly",
+		Spec: v1alpha1.BackupTaskSpec{Action: v1alpha1.ActionBackup, Addon: "shop"},
 	}
 	h.must(h.Create(t.Context(), task))
 	h.waitFor("the backup waits for the run", func() bool {
@@ -381,7 +381,7 @@ func TestSchedule_FinishedRunReleasesADeletedClaim(t *testing.T) {
 	h.finishRun(run, batchv1.JobFailed)
 	h.waitLastRun(run, v1alpha1.JobFailed)
 
-	h.must(h.Delete(t.Context(), &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "reports"}}))
+	h.must(h.Delete(t.Context(), &corev1.PersistentVolumeClaim{Namespace: h.namespace, Name: "reports"}))
 	h.waitSchedule("the failure without its Job", func(s v1alpha1.ScheduledJob) bool { return s.FailedRun != nil && s.FailedRun.Deleted })
 }
 

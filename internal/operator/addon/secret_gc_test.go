@@ -26,10 +26,8 @@ func TestSecretGC_GracePeriods(t *testing.T) {
 	h.create(h.exampleWithKey(), v1alpha1.PhaseInstalling)
 	h.secret("zaentrum-addon-example-values-b", "example", map[string]string{"database.url": canary})
 	h.must(h.Create(t.Context(), &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: h.namespace, Name: "zaentrum-addon-example-values-kept",
-			Labels: map[string]string{v1alpha1.LabelAddon: "example", v1alpha1.LabelKeep: "true"},
-		},
+		Namespace: h.namespace, Name: "zaentrum-addon-example-values-kept",
+		Labels:     map[string]string{v1alpha1.LabelAddon: "example", v1alpha1.LabelKeep: "true"},
 		StringData: map[string]string{"database.url": canary},
 	}))
 	h.secret("zaentrum-addon-absent-values-a", "absent", map[string]string{"database.url": canary})
@@ -270,11 +268,9 @@ func TestSecretGC_IgnoresKeptSecret(t *testing.T) {
 	h := newFixture(t)
 	const kept = "zaentrum-addon-example-values-kept"
 	h.must(h.Create(t.Context(), &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: h.namespace, Name: kept, Labels: map[string]string{v1alpha1.LabelAddon: "example", v1alpha1.LabelKeep: "true"},
-			Annotations: map[string]string{v1alpha1.AnnotationUnreferencedSince: "2001-01-01T00:00:00Z"},
-		},
-		StringData: map[string]string{"database.url": canary},
+		Namespace: h.namespace, Name: kept, Labels: map[string]string{v1alpha1.LabelAddon: "example", v1alpha1.LabelKeep: "true"},
+		Annotations: map[string]string{v1alpha1.AnnotationUnreferencedSince: "2001-01-01T00:00:00Z"},
+		StringData:  map[string]string{"database.url": canary},
 	}))
 	before := h.getSecret(kept)
 	same := func(when string) {
@@ -350,10 +346,10 @@ func (h *fixture) waitCollected(addon string) {
 	h.Helper()
 	for i := range 2 {
 		name := fmt.Sprintf("%s%s-witness-%d-%d", v1alpha1.ReservedPrefix, addon, h.clock.now().UnixNano(), i)
-		h.must(h.Create(h.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{
+		h.must(h.Create(h.Context(), &corev1.Secret{
 			Namespace: h.namespace, Name: name, Labels: map[string]string{v1alpha1.LabelAddon: addon},
 			Annotations: map[string]string{v1alpha1.AnnotationUnreferencedSince: h.clock.now().Add(-2 * time.Hour).UTC().Format(time.RFC3339)},
-		}}))
+		}))
 		wait.For(h, func() error {
 			if h.exists(&corev1.Secret{}, name) {
 				return fmt.Errorf("the collector has not run for %s", addon)

@@ -34,7 +34,7 @@ func (h *fixture) waitWarning(name, text string) {
 // expectDriftCorrection deletes a ConfigMap and waits until it is recreated.
 func (h *fixture) expectDriftCorrection(configMap string) {
 	h.Helper()
-	h.must(h.Delete(h.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: configMap}}))
+	h.must(h.Delete(h.Context(), &corev1.ConfigMap{Namespace: h.namespace, Name: configMap}))
 	h.waitFor("drift is corrected", func() bool { return h.exists(&corev1.ConfigMap{}, configMap) })
 }
 

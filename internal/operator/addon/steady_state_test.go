@@ -11,7 +11,6 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -208,7 +207,7 @@ func TestSteadyState_RendersWhenInputChanges(t *testing.T) {
 			h.must(h.Patch(t.Context(), d, client.MergeFrom(before)))
 		}},
 		{"a lost object", func() {
-			h.must(h.Delete(t.Context(), &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "example"}}))
+			h.must(h.Delete(t.Context(), &corev1.Service{Namespace: h.namespace, Name: "example"}))
 		}},
 	} {
 		before := h.waitSteady("example")

@@ -71,7 +71,7 @@ func TestTakenBackClaim_IsKeptAgainUntilHealthy(t *testing.T) {
 			// Unlike the kept ones, this Secret has no keep label yet.
 			const input = v1alpha1.ReservedPrefix + "db-values-new"
 			h.must(h.Create(t.Context(), &corev1.Secret{
-				ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: input, Labels: map[string]string{v1alpha1.LabelAddon: "db"}},
+				Namespace: h.namespace, Name: input, Labels: map[string]string{v1alpha1.LabelAddon: "db"},
 				StringData: map[string]string{"token": "a-key-of-the-data"},
 			}))
 			returned := h.addon("db", "db", "1.0.0")

@@ -82,7 +82,7 @@ func TestTakeover_RollsNoPodAndRerunsNoJob(t *testing.T) {
 			}
 			// Now only the Job's recorded run shows which checksum is deployed.
 			h.finishJob(batchv1.JobComplete)
-			h.must(h.Delete(t.Context(), &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: h.namespace, Name: "setup"}},
+			h.must(h.Delete(t.Context(), &batchv1.Job{Namespace: h.namespace, Name: "setup"},
 				client.PropagationPolicy(metav1.DeletePropagationBackground)))
 			h.waitJob(v1alpha1.JobComplete, true)
 			h.must(h.Delete(t.Context(), before))

@@ -22,7 +22,7 @@ func TestLicense_LimitsOnlyNewServices(t *testing.T) {
 	f.must(err)
 	issue := func(validity time.Duration) string {
 		token, err := jwt.Signed(signer).Claims(license.License{
-			Grant:    license.Grant{Limits: map[string]int{"PostgresCluster": 2}},
+			Limits:   map[string]int{"PostgresCluster": 2},
 			Fallback: &license.Grant{Limits: map[string]int{"*": 1}},
 			Expiry:   jwt.NewNumericDate(time.Now().Add(validity)),
 		}).Serialize()

@@ -7,7 +7,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/labels"
 
-	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/service/connection"
@@ -164,7 +163,7 @@ func connectClickHouse(ctx context.Context, r reader, d *datastore) (c connectio
 		return c, nil
 	}
 
-	keeper := &datastore{ObjectReference: servicesv1.ObjectReference{Kind: serviceplan.KindKeeper, Name: d.Name}}
+	keeper := &datastore{Kind: serviceplan.KindKeeper, Name: d.Name}
 	keeper.object, err = r.GetObject(ctx, keeper.ObjectReference)
 	if err != nil {
 		return c, err

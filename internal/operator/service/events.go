@@ -17,7 +17,7 @@ import (
 )
 
 func (r *reconciler) capabilityEvent(e capability.Event) {
-	c := &servicesv1.Capability{ObjectMeta: metav1.ObjectMeta{Name: e.Capability}}
+	c := &servicesv1.Capability{Name: e.Capability}
 	_ = r.shard.Cache.Get(context.Background(), client.ObjectKeyFromObject(c), c) // only adds the UID, for kubectl describe
 	r.recordEvent(serviceplan.KindCapability, c, e.Type, e.Reason, "", e.Message)
 }

@@ -21,7 +21,6 @@ import (
 	"zaentrum.io/zae/api/v1alpha1"
 	chartregistry "zaentrum.io/zae/internal/chart/registry"
 	"zaentrum.io/zae/internal/kube/helmrelease"
-	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/operator/service"
 	"zaentrum.io/zae/internal/service/capability"
 	"zaentrum.io/zae/internal/telemetry"
@@ -61,7 +60,7 @@ func newCluster(tb testing.TB) *fixture {
 	log, err := os.Create(filepath.Join(tb.TempDir(), "log"))
 	f.must(err)
 	f.options = service.Options{
-		Options:      operator.Options{MetricsAddr: "0", ProbeAddr: "0", SkipNameValidation: true, Log: telemetry.NewLog(log, false)},
+		MetricsAddr: "0", ProbeAddr: "0", SkipNameValidation: true, Log: telemetry.NewLog(log, false),
 		Capabilities: capability.Options{Catalog: catalog, Fetcher: f.fetcher(f.registry), RetryInterval: 200 * time.Millisecond},
 		Dial:         f.fakeDial,
 	}

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
@@ -38,7 +37,7 @@ func (p *pass) keepGatewayKey(ctx context.Context) (selector tree, _ error) {
 		return nil, err
 	}
 
-	s := cmp.Or(live, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: p.Service.Namespace, Name: name}}).DeepCopy()
+	s := cmp.Or(live, &corev1.Secret{Namespace: p.Service.Namespace, Name: name}).DeepCopy()
 	if s.Data == nil {
 		s.Data = scope.SecretData{}
 	}

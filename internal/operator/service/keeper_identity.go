@@ -4,7 +4,6 @@ import (
 	"context"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/internal/operator/service/pending"
 	"zaentrum.io/zae/internal/operator/service/scope"
@@ -28,8 +27,8 @@ func keepKeeperIdentity(ctx context.Context, p *scope.Scope, in *input) error {
 	}
 	create := func(name string, from *corev1.Secret) error {
 		return p.Live.Create(ctx, &corev1.Secret{
-			ObjectMeta: metav1.ObjectMeta{Namespace: p.Service.Namespace, Name: name},
-			Data:       scope.SecretData{keeperIdentity: from.Data[keeperIdentity]},
+			Namespace: p.Service.Namespace, Name: name,
+			Data: scope.SecretData{keeperIdentity: from.Data[keeperIdentity]},
 		})
 	}
 	switch {

@@ -182,7 +182,7 @@ func (p prunedRecords) remainingSecrets(ctx context.Context) (secrets []client.O
 }
 
 func (p prunedRecords) deleteRecord(ctx context.Context) error {
-	object := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: p.Service.Namespace, Name: pruned.Name(p.Service.Ref())}}
+	object := &corev1.ConfigMap{Namespace: p.Service.Namespace, Name: pruned.Name(p.Service.Ref())}
 	return client.IgnoreNotFound(p.Live.Delete(ctx, object))
 }
 

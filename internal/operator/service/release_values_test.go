@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"testing"
 
-	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
 	"zaentrum.io/zae/internal/operator/service/upstream"
 	"zaentrum.io/zae/internal/values"
 )
@@ -19,7 +18,7 @@ func TestMeilisearchValues_KeepOrUpgradeTheEngine(t *testing.T) {
 		{"1.51.0", "1.49.0", "v1.51.0 map[MEILI_UPGRADE_DB:true]"},
 		{"", "1.51.0", "v1.51.0 map[MEILI_UPGRADE_DB:true]"},
 	} {
-		deployed = meilisearchValues(input{Managed: servicesv1.Managed{Version: step.version}, running: step.running, deployed: deployed}, "")
+		deployed = meilisearchValues(input{Version: step.version, running: step.running, deployed: deployed}, "")
 		if got := fmt.Sprintf("%v %v", values.Lookup(deployed, "image.tag"), deployed["environment"]); got != step.want {
 			t.Errorf("version %q while %q runs: got %s, want %s", step.version, step.running, got, step.want)
 		}

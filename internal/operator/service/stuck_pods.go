@@ -69,7 +69,7 @@ func (p *pass) replacePostgresPod(ctx context.Context, datastore servicesv1.Obje
 	case owner.UID == cluster.GetUID() && hasOtherVersion(pod, "postgres", image):
 		return p.deleteUnchangedPod(ctx, pod)
 	case owner.Kind == "Job" && hasOtherVersion(pod, "initdb", image):
-		job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: pod.Namespace, Name: owner.Name}}
+		job := &batchv1.Job{Namespace: pod.Namespace, Name: owner.Name}
 		return p.Live.Delete(ctx, job, client.Preconditions{UID: &owner.UID}, client.PropagationPolicy(metav1.DeletePropagationForeground))
 	}
 	return nil

@@ -22,7 +22,7 @@ import (
 // owner; any other deletes it.
 
 func (s *instanceStore) cascadeMarker() *appsv1.ControllerRevision {
-	return &appsv1.ControllerRevision{ObjectMeta: metav1.ObjectMeta{Namespace: s.instance.Namespace, Name: Name + "-" + string(s.instance.UID)}}
+	return &appsv1.ControllerRevision{Namespace: s.instance.Namespace, Name: Name + "-" + string(s.instance.UID)}
 }
 
 func (s *instanceStore) createCascadeMarker(ctx context.Context, scopes inventory, objects []manifest.Set) error {

@@ -18,7 +18,6 @@ import (
 	authorizationv1 "k8s.io/api/authorization/v1"
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
@@ -115,9 +114,10 @@ func newFixture(tb testing.TB) *fixture {
 
 	config = rest.CopyConfig(config)
 	config.Impersonate.UserName = "system:serviceaccount:" + f.ns + ":" + Name
-	f.options = Options{Namespace: f.ns, MaxRetryDelay: 500 * time.Millisecond, Options: operator.Options{
+	f.options = Options{
+		Namespace: f.ns, MaxRetryDelay: 500 * time.Millisecond,
 		Config: config, MetricsAddr: "0", ProbeAddr: "0", SkipNameValidation: true, Log: telemetry.NewLog(&f.logs, true),
-	}}
+	}
 	f.intercept(func(r *http.Request, next http.RoundTripper) (*http.Response, error) {
 		fmt.Fprintf(&f.requests, "%s %s", r.Method, r.URL.RequestURI())
 		return next.RoundTrip(r)
@@ -225,7 +225,7 @@ func (f *fixture) apply(text string) {
 
 // grant does what an extension's chart does. An empty namespace means cluster-wide.
 func (f *fixture) grant(namespace, verbs string, resources ...string) {
-	role := &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{GenerateName: f.ns}}
+	role := &rbacv1.ClusterRole{GenerateName: f.ns}
 	for _, name := range resources {
 		resource, group, _ := strings.Cut(name, ".")
 		role.Rules = append(role.Rules, rbacv1.PolicyRule{APIGroups: []string{group}, Resources: []string{resource}, Verbs: strings.Fields(verbs)})

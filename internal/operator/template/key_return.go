@@ -9,7 +9,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -215,7 +214,7 @@ func (k *keyStore) unshare(ctx context.Context, resumed []template.SavedKey) err
 }
 
 func secretOf(key template.SavedKey) *corev1.Secret {
-	return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: key.Secret.Namespace, Name: key.Name}}
+	return &corev1.Secret{Namespace: key.Secret.Namespace, Name: key.Name}
 }
 
 func (k *keyStore) delete(ctx context.Context, key template.SavedKey) error {

@@ -25,7 +25,6 @@ import (
 
 	templatesv1 "zaentrum.io/zae/api/templates/v1alpha1"
 	"zaentrum.io/zae/internal/base/async"
-	"zaentrum.io/zae/internal/operator"
 	"zaentrum.io/zae/internal/render/worker"
 	"zaentrum.io/zae/internal/telemetry"
 	"zaentrum.io/zae/internal/template"
@@ -74,7 +73,7 @@ func serveController() {
 	pool, err := worker.NewPool(worker.Options{Max: 2, Limits: template.DefaultLimits.Worker()})
 	if err == nil {
 		o := Options{
-			Options:   operator.Options{Config: config, MetricsAddr: "0", ProbeAddr: "0"},
+			Config: config, MetricsAddr: "0", ProbeAddr: "0",
 			Namespace: c.Namespace, Renderer: template.Renderer{Workers: pool}, Telemetry: telemetry.NewTemplates(nil, nil),
 		}
 		if c.Webhook {

@@ -32,7 +32,7 @@ func newTakeover(ctx context.Context, instance *templatesv1.TemplateInstance, ig
 	familyOf := func(root string) string { return template.FamilyOf(root, instances.get(ctx, root)) }
 	inFamily := func(root string) bool { return familyOf(root) == familyOf(instances.lineage(ctx, instance)[0]) }
 	return takeover{
-		Ownership: template.Ownership{InFamily: inFamily},
+		InFamily:  inFamily,
 		instance:  instance,
 		ignored:   ignored,
 		managers:  new(sync.Map),

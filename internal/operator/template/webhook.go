@@ -164,7 +164,7 @@ func (w *webhookServer) definition(bundle []byte) registrationv1.ValidatingWebho
 		ClientConfig: target,
 		Rules: []registrationv1.RuleWithOperations{{
 			Operations: []registrationv1.OperationType{registrationv1.Update, registrationv1.Delete},
-			Rule:       registrationv1.Rule{APIGroups: all, APIVersions: all, Resources: all, Scope: new(registrationv1.AllScopes)},
+			APIGroups:  all, APIVersions: all, Resources: all, Scope: new(registrationv1.AllScopes),
 		}},
 		ObjectSelector: &metav1.LabelSelector{MatchLabels: map[string]string{template.LabelStrict: "true"}},
 		// The API server evaluates these itself, so they also apply while the webhook is unavailable.

@@ -7,7 +7,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -32,7 +31,7 @@ type withheldKeys struct {
 }
 
 func (w *withheldKeys) secret() *corev1.Secret {
-	return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: w.namespace, Name: template.WithheldKeysSecret}}
+	return &corev1.Secret{Namespace: w.namespace, Name: template.WithheldKeysSecret}
 }
 
 // list reads the Secret at most once.

@@ -211,13 +211,11 @@ func (a *Authenticator) verify(ctx context.Context, r *http.Request) (verified, 
 	v := verified{
 		presented: p,
 		user:      user,
-		Caller: Caller{
-			Subject:  user.Subject,
-			Client:   user.Client,
-			Name:     user.Username,
-			Expires:  user.Expires,
-			APIToken: user.APIToken,
-		},
+		Subject:   user.Subject,
+		Client:    user.Client,
+		Name:      user.Username,
+		Expires:   user.Expires,
+		APIToken:  user.APIToken,
 	}
 
 	if user.APIToken == nil && !p.Machine {
@@ -275,15 +273,13 @@ func (a *Authenticator) verifyToken(ctx context.Context, raw string) (presented,
 
 	stated := a.tokenOf(token.Subject, token.Expiry, claims)
 	return presented{
-		claims: claims,
-		Credential: Credential{
-			Token:           stated,
-			Untrusted:       a.checkClient(claims) != nil,
-			Machine:         a.isServiceAccount(claims, stated.Client),
-			ProviderSession: stringClaim(claims, "sid"),
-			CodeHash:        stringClaim(claims, "c_hash"),
-			accessTokenHash: stringClaim(claims, "at_hash"),
-		},
+		claims:          claims,
+		Token:           stated,
+		Untrusted:       a.checkClient(claims) != nil,
+		Machine:         a.isServiceAccount(claims, stated.Client),
+		ProviderSession: stringClaim(claims, "sid"),
+		CodeHash:        stringClaim(claims, "c_hash"),
+		accessTokenHash: stringClaim(claims, "at_hash"),
 	}, nil
 }
 

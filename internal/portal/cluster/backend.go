@@ -8,7 +8,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/intstr"
@@ -129,16 +128,14 @@ func serves(p *corev1.Pod) bool { return object.IsPodReady(p) && p.DeletionTimes
 // reducePod returns what a backend needs of a pod. It merges all containers into one.
 func reducePod(p *corev1.Pod) *corev1.Pod {
 	reduced := &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace:                  p.Namespace,
-			Name:                       p.Name,
-			UID:                        p.UID,
-			ResourceVersion:            p.ResourceVersion,
-			Labels:                     p.Labels,
-			DeletionTimestamp:          p.DeletionTimestamp,
-			DeletionGracePeriodSeconds: p.DeletionGracePeriodSeconds,
-		},
-		Status: corev1.PodStatus{PodIPs: p.Status.PodIPs},
+		Namespace:                  p.Namespace,
+		Name:                       p.Name,
+		UID:                        p.UID,
+		ResourceVersion:            p.ResourceVersion,
+		Labels:                     p.Labels,
+		DeletionTimestamp:          p.DeletionTimestamp,
+		DeletionGracePeriodSeconds: p.DeletionGracePeriodSeconds,
+		Status:                     corev1.PodStatus{PodIPs: p.Status.PodIPs},
 	}
 	object.KeepNeedsService(p, reduced)
 

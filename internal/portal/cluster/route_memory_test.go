@@ -44,7 +44,7 @@ func TestRouteMemory_NoticesALossWithTheNextGeneration(t *testing.T) {
 			addon := &v1alpha1.ZaentrumAddon{}
 			addon.Generation = generation
 			addon.Spec.Route = &v1alpha1.Route{Mode: v1alpha1.RouteIsolated, SignInPaths: spec}
-			addon.Status.Route = &v1alpha1.RouteStatus{Route: v1alpha1.Route{Mode: v1alpha1.RouteIsolated, SignInPaths: deployed}}
+			addon.Status.Route = &v1alpha1.RouteStatus{Mode: v1alpha1.RouteIsolated, SignInPaths: deployed}
 			memory.restore(addon, slog.New(slog.DiscardHandler))
 			return addon.Spec.Route.SignInPaths
 		}

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -61,7 +60,7 @@ func newStateStore(c *cluster.Client) *stateStore {
 
 // get returns the ConfigMap, or a new one. It uses the cache only if that shows this replica's last write.
 func (s *stateStore) get(ctx context.Context, live bool) (*corev1.ConfigMap, error) {
-	object := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: s.cluster.Namespace, Name: StateName}}
+	object := &corev1.ConfigMap{Namespace: s.cluster.Namespace, Name: StateName}
 	written := s.written.Load()
 	lagging := written != nil && !written.ReachedBy(s.watch.GetStore().LastStoreSyncResourceVersion())
 	if live || lagging || !s.watch.Current() {

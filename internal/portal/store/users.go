@@ -136,7 +136,7 @@ func (t UserTx) find(ctx context.Context, where string, args ...any) ([]User, er
 func (t UserTx) Get(ctx context.Context, identity Identity) (*User, error) {
 	user, err := only(t.find(ctx, byIdentity, identity.ID()))
 	if user == nil {
-		user = &User{Account: Account{Identity: identity}}
+		user = &User{Identity: identity}
 	}
 	return user, err
 }

@@ -58,8 +58,7 @@ func TestHelmLint_EnforcesLimits(t *testing.T) {
 	pool := newPool(t, worker.Options{Max: 1, Limits: worker.Limits{CPU: time.Second * time.Duration(worker.Slow())}})
 	for _, dir := range []string{"hostile/memory", "hostile/time"} {
 		_, err := helmLint(t, pool, dir)
-		var over *worker.Overrun
-		if !errors.As(err, &over) {
+		if _, ok := errors.AsType[*worker.Overrun](err); !ok {
 			t.Errorf("%s: got %v", dir, err)
 		}
 	}

@@ -12,7 +12,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"zaentrum.io/zae/internal/fault"
 	"zaentrum.io/zae/internal/kube/helmrelease"
@@ -21,7 +20,7 @@ import (
 )
 
 func (f *fixture) configMap(name string) *corev1.ConfigMap {
-	return &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: f.d.ID, Name: name}}
+	return &corev1.ConfigMap{Namespace: f.d.ID, Name: name}
 }
 
 func TestEnsure_TwentyCallersCauseOneInstall(t *testing.T) {
@@ -165,7 +164,7 @@ func TestEnsure_UpdatesOrphanedCRDs(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	f.createCRDs("Widget")
-	crd := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: f.d.CRDs[0]}}
+	crd := &apiextensionsv1.CustomResourceDefinition{Name: f.d.CRDs[0]}
 	f.patch(crd, `{"metadata":{"annotations":{"meta.helm.sh/release-name":"gone","meta.helm.sh/release-namespace":"default"}},
 		"spec":{"versions":[{"name":"v1","served":true,"storage":true,"schema":{"openAPIV3Schema":{"type":"object"}}}]}}`)
 	f.install()

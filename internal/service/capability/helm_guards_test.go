@@ -18,7 +18,6 @@ import (
 	"helm.sh/helm/v3/pkg/storage/driver"
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
@@ -263,7 +262,7 @@ func (r *guardedRelease) crd() *apiextensionsv1.CustomResourceDefinition {
 
 // replace replaces one of the release's ConfigMaps with a user's.
 func (r *guardedRelease) replace(name string) {
-	own := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: r.key.Namespace, Name: name}}
+	own := &corev1.ConfigMap{Namespace: r.key.Namespace, Name: name}
 	r.check(r.admin.kube.Delete(r.Context(), own))
 	r.check(r.admin.kube.Create(r.Context(), own))
 }

@@ -381,7 +381,7 @@ func (f *fixture) createWidget(change func(metav1.Object)) *unstructured.Unstruc
 func deployment(namespace, name, app, image string) *appsv1.Deployment {
 	set := map[string]string{"app.kubernetes.io/name": app, "control-plane": "controller-manager"}
 	return &appsv1.Deployment{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
+		Namespace: namespace, Name: name,
 		Spec: appsv1.DeploymentSpec{
 			Selector: &metav1.LabelSelector{MatchLabels: set},
 			Template: corev1.PodTemplateSpec{

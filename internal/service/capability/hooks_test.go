@@ -24,12 +24,13 @@ spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: "ex
 	f.start()
 	f.ensureUntil(func(s Status) bool { return strings.Contains(s.Message, "hook Job/check has not completed") })
 
-	job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: f.d.ID, Name: "check"}}
+	job := &batchv1.Job{Namespace: f.d.ID, Name: "check"}
 	f.exists(job)
-	pod := &corev1.Pod{Spec: job.Spec.Template.Spec, ObjectMeta: metav1.ObjectMeta{
+	pod := &corev1.Pod{
+		Spec:      job.Spec.Template.Spec,
 		Namespace: job.Namespace, Name: "check-1", Labels: job.Spec.Template.Labels,
 		OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(job, batchv1.SchemeGroupVersion.WithKind("Job"))},
-	}}
+	}
 	f.create(pod)
 	pod.Status.ContainerStatuses = []corev1.ContainerStatus{{
 		Name: "a", Image: pod.Spec.Containers[0].Image,

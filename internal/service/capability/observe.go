@@ -224,7 +224,7 @@ func (c *cluster) readCRD(ctx context.Context, d *Descriptor, name string) (*liv
 }
 
 func crdMetadata(name string) *metav1.PartialObjectMetadata {
-	crd := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Name: name}}
+	crd := &metav1.PartialObjectMetadata{Name: name}
 	crd.SetGroupVersionKind(apiextensionsv1.SchemeGroupVersion.WithKind(kindCRD))
 	return crd
 }

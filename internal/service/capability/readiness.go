@@ -34,7 +34,7 @@ type liveWorkload struct {
 
 func newLiveWorkload(object metav1.Object) *liveWorkload {
 	w := &liveWorkload{
-		ObjectRef:   helmrelease.ObjectRef{Namespace: object.GetNamespace(), Name: object.GetName()},
+		Namespace: object.GetNamespace(), Name: object.GetName(),
 		release:     helmrelease.ReleaseOf(object),
 		manager:     helmrelease.WorkloadManager(object),
 		labels:      object.GetLabels(),

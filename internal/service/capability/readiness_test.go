@@ -119,7 +119,7 @@ func TestEnsure_WaitsForPodsAndWebhook(t *testing.T) {
 	upstreamtest.FakeRollouts(t, f.config, theirs.Namespace)
 	waitFor("is not registered")
 	f.create(&admissionv1.ValidatingWebhookConfiguration{
-		ObjectMeta: metav1.ObjectMeta{Name: name},
+		Name: name,
 		Webhooks: []admissionv1.ValidatingWebhook{{ // has no rules, so it is never called
 			Name: name, SideEffects: new(admissionv1.SideEffectClassNone), AdmissionReviewVersions: []string{"v1"},
 			ClientConfig: admissionv1.WebhookClientConfig{Service: &admissionv1.ServiceReference{Namespace: theirs.Namespace, Name: "webhook"}},

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"zaentrum.io/zae/internal/fault"
@@ -39,7 +38,7 @@ func TestWorkload_Lifecycle(t *testing.T) {
 	t.Parallel()
 	f := newFixture(t)
 	w := f.workload(upstreamtest.ChartDir(t, Meilisearch), Meilisearch)
-	set := &appsv1.StatefulSet{ObjectMeta: metav1.ObjectMeta{Namespace: f.d.ID, Name: "app-meilisearch"}}
+	set := &appsv1.StatefulSet{Namespace: f.d.ID, Name: "app-meilisearch"}
 	for i, values := range []map[string]any{{"replicaCount": 3}, {"replicaCount": 2}, nil} {
 		w.Values = values
 		f.ensureWorkload(w, ReasonReady)
@@ -83,7 +82,7 @@ func TestWorkload_ThatMustExistIsNeverInstalled(t *testing.T) {
 	w.MustExist = true
 	w.Values = map[string]any{"replicaCount": 2}
 	f.ensureWorkload(w, ReasonReady)
-	set := &appsv1.StatefulSet{ObjectMeta: metav1.ObjectMeta{Namespace: f.d.ID, Name: "app-meilisearch"}}
+	set := &appsv1.StatefulSet{Namespace: f.d.ID, Name: "app-meilisearch"}
 	if !f.exists(set) || *set.Spec.Replicas != 2 {
 		t.Error("the existing release did not get its new values")
 	}

@@ -167,7 +167,7 @@ func TestFindEnd_RecoveryHasAllRowsOrFails(t *testing.T) {
 		t.Errorf("a truncated last file: got %v", err)
 	}
 	must(t, os.Remove(last))
-	if _, err := store.FindEnd(t.Context(), Archive{Name: "main", Manifest: Manifest{LastWAL: files[0][:walNameLength]}}); !errors.Is(err, ErrDamaged) {
+	if _, err := store.FindEnd(t.Context(), Archive{Name: "main", LastWAL: files[0][:walNameLength]}); !errors.Is(err, ErrDamaged) {
 		t.Errorf("a deleted last file: got %v", err)
 	}
 }

@@ -11,7 +11,6 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
@@ -121,12 +120,10 @@ func (r Record) retained() string {
 func (r Record) ConfigMap(namespace string) *corev1.ConfigMap {
 	encoded, _ := json.Marshal(r) // it has only API types
 	return &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{
-			Namespace: namespace,
-			Name:      Name(r.Ref()),
-			Labels:    map[string]string{labelRecord: r.Ref().Kind.Alias()},
-		},
-		Data: map[string]string{recordKey: string(encoded)},
+		Namespace: namespace,
+		Name:      Name(r.Ref()),
+		Labels:    map[string]string{labelRecord: r.Ref().Kind.Alias()},
+		Data:      map[string]string{recordKey: string(encoded)},
 	}
 }
 

@@ -107,8 +107,8 @@ func TestCompute_ScalingDownNamesAFormerPrimary(t *testing.T) {
 
 func TestCheckPostgresImage(t *testing.T) {
 	adopted := []servicesv1.Capability{{
-		ObjectMeta: metav1.ObjectMeta{Name: "cloudnative-pg"},
-		Status:     servicesv1.CapabilityStatus{Provenance: servicesv1.ProvenanceAdopted},
+		Name:   "cloudnative-pg",
+		Status: servicesv1.CapabilityStatus{Provenance: servicesv1.ProvenanceAdopted},
 	}}
 	for _, test := range []struct {
 		running, settings string

@@ -194,7 +194,7 @@ func TestAcceptedLoss(t *testing.T) {
 
 	pending := postgres(t, "acceptDataLoss: 'Cluster/old:Cluster/main'")
 	pending.Status.Applied = &servicesv1.Applied{
-		Target:  servicesv1.Target{Ref: "Cluster/old"},
+		Ref:     "Cluster/old",
 		Objects: []servicesv1.ObjectReference{{Kind: "Cluster", Name: "old"}},
 	}
 	if got := serviceplan.AcceptedLoss(pending); got != "" {

@@ -54,8 +54,8 @@ func TestCompute(t *testing.T) {
 	} {
 		state := servicesv1.CapabilityState{Provenance: test.provenance, Consumers: test.consumers}
 		plan := serviceplan.Compute(postgres(t, test.from), postgres(t, test.to), []servicesv1.Capability{
-			{ObjectMeta: metav1.ObjectMeta{Name: "cert-manager"}, Status: servicesv1.CapabilityStatus{CapabilityState: state}},
-			{ObjectMeta: metav1.ObjectMeta{Name: "cloudnative-pg"}, Status: servicesv1.CapabilityStatus{CapabilityState: state, Prerequisites: []string{"cert-manager"}}},
+			{Name: "cert-manager", Status: servicesv1.CapabilityStatus{CapabilityState: state}},
+			{Name: "cloudnative-pg", Status: servicesv1.CapabilityStatus{CapabilityState: state, Prerequisites: []string{"cert-manager"}}},
 		})
 		var steps []string
 		for _, step := range plan.Steps {

@@ -106,7 +106,7 @@ type scene struct {
 
 func (c scene) observe(t *testing.T) Situation {
 	t.Helper()
-	instance := &templatesv1.TemplateInstance{ObjectMeta: metav1.ObjectMeta{UID: "instance"}}
+	instance := &templatesv1.TemplateInstance{UID: "instance"}
 	if c.isChild || c.heldAbove {
 		instance.Labels = map[string]string{templatesv1.LabelOwner: "parent"}
 		metav1.SetMetaDataAnnotation(&instance.ObjectMeta, templatesv1.AnnotationOwner, "zae/parent")
@@ -122,7 +122,7 @@ func (c scene) observe(t *testing.T) Situation {
 		t.Fatal(err)
 	}
 
-	child := &templatesv1.TemplateInstance{ObjectMeta: metav1.ObjectMeta{UID: "a/child"}}
+	child := &templatesv1.TemplateInstance{UID: "a/child"}
 	child.Labels = map[string]string{templatesv1.LabelOwner: "instance"}
 	list := func(*templatesv1.TemplateInstance) (manifest.Set, error) { return objects(t, c.beneath), nil }
 	family := template.NewFamily([]*templatesv1.TemplateInstance{child}, list)

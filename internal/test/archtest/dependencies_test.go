@@ -37,7 +37,7 @@ func TestGoDependencies_AreDocumented(t *testing.T) {
 	told := map[string]bool{}
 	for line := range strings.Lines(product) {
 		modules, _, _ := strings.Cut(strings.TrimPrefix(line, "| "), " |")
-		for _, m := range strings.Split(strings.TrimSuffix(modules, " (tool)"), ", ") {
+		for m := range strings.SplitSeq(strings.TrimSuffix(modules, " (tool)"), ", ") {
 			if strings.Contains(m, ".") && strings.Contains(m, "/") && strings.HasPrefix(line, "| ") {
 				told[strings.TrimSpace(m)] = true
 			}
@@ -89,7 +89,7 @@ func TestPageDependencies_AreDocumented(t *testing.T) {
 		if !strings.HasPrefix(line, "| ") || packages == "Package" {
 			continue
 		}
-		for _, name := range strings.Split(packages, ", ") {
+		for name := range strings.SplitSeq(packages, ", ") {
 			told[name] = true
 		}
 	}

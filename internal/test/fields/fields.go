@@ -30,8 +30,8 @@ func Fill(v reflect.Value, text string) {
 		if v.Type() == reflect.TypeFor[metav1.Time]() {
 			return
 		}
-		for i := range v.NumField() {
-			Fill(v.Field(i), text)
+		for _, field := range v.Fields() {
+			Fill(field, text)
 		}
 	}
 }

@@ -59,7 +59,7 @@ func runReal(ctx context.Context, zae string, keep bool) (err error) {
 	if err := r.Install(ctx, slices.Concat(services, apps, []string{"--set", "operator.replicas=1,services.replicas=1"})...); err != nil {
 		return err
 	}
-	d := &realDemo{demo: demo{ctx: ctx, stack: r.Stack, tour: tourOutput(keep)}, real: r}
+	d := &realDemo{ctx: ctx, stack: r.Stack, tour: tourOutput(keep), real: r}
 	d.storeNote(chart)
 	d.step("Install Miniflux from the catalog, with a database of its own")
 	// Pods cannot reach an issuer under localhost, so Miniflux reads its user from a header.

@@ -148,7 +148,7 @@ func (l *load) phases(ctx context.Context) (map[string]int, error) {
 		return nil, err
 	}
 	phases := map[string]int{}
-	for _, p := range strings.Split(strings.TrimSpace(out), "\n") {
+	for p := range strings.SplitSeq(strings.TrimSpace(out), "\n") {
 		phases[p]++
 	}
 	return phases, nil

@@ -60,13 +60,13 @@ func jobs(live manifest.Set, pods []*corev1.Pod, recorded []v1alpha1.JobRun, gra
 
 func jobOf(o manifest.Object, pods []*corev1.Pod, live manifest.Set, grace *gracePeriods) job {
 	u := o.Unstructured()
-	j := job{JobRun: v1alpha1.JobRun{
+	j := job{
 		Name:      u.GetName(),
 		State:     v1alpha1.JobRunning,
 		Run:       u.GetAnnotations()[v1alpha1.AnnotationRun],
 		StartTime: timeOf(object.Map(o.Tree["metadata"])["creationTimestamp"]),
 		RerunAt:   restartedAt(o),
-	}}
+	}
 
 	status := object.Map(o.Tree["status"])
 	pods = podsOfJob(u, pods)

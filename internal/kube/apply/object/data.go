@@ -1,6 +1,7 @@
 package object
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -55,9 +56,7 @@ func MarkData(m metav1.Object, owner string) {
 	if annotations == nil {
 		annotations = map[string]string{}
 	}
-	for key, value := range DataMarks(owner, func(key string) string { return annotations[key] }) {
-		annotations[key] = value
-	}
+	maps.Copy(annotations, DataMarks(owner, func(key string) string { return annotations[key] }))
 	if owner == v1alpha1.OwnerKept {
 		annotations[v1alpha1.AnnotationKept] = "true"
 	}

@@ -25,9 +25,11 @@ type generatedCopier struct {
 
 // generatedSecret returns an addon's Secret for generated values, with this content.
 func generatedSecret(addon string, data map[string][]byte) corev1.Secret {
-	s := corev1.Secret{Data: data}
-	s.Name = v1alpha1.GeneratedSecretName(addon)
-	s.Labels = map[string]string{v1alpha1.LabelAddon: addon}
+	s := corev1.Secret{
+		Data:   data,
+		Name:   v1alpha1.GeneratedSecretName(addon),
+		Labels: map[string]string{v1alpha1.LabelAddon: addon},
+	}
 	return s
 }
 

@@ -205,9 +205,9 @@ func TestPrunedService_ServiceThatThePlanCreatesHasTables(t *testing.T) {
 
 func TestLastBeforeLoss_SkipsBackupsWithoutTheDatabase(t *testing.T) {
 	withDatabase := func(id, losses string) stored {
-		return stored{Backup: v1alpha1.Backup{ID: id, Data: []string{"postgres/ledger"}}, losses: losses}
+		return stored{ID: id, Data: []string{"postgres/ledger"}, losses: losses}
 	}
-	whilePruned := stored{Backup: v1alpha1.Backup{ID: "pruned", LeftOut: []string{"postgres/ledger"}}, losses: noLosses}
+	whilePruned := stored{ID: "pruned", LeftOut: []string{"postgres/ledger"}, losses: noLosses}
 	if got := lastBeforeLoss(withDatabase("after", "lost"), []stored{whilePruned, withDatabase("before", noLosses)}); got != "before" {
 		t.Errorf("got the backup %q, want the last one that has the database", got)
 	}

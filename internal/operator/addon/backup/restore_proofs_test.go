@@ -250,7 +250,7 @@ func TestJobs_DoNotAwaitMissingImage(t *testing.T) {
 		state := corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "ErrImagePull", Message: tc.cause}}
 		pod := corev1.Pod{Status: corev1.PodStatus{Phase: corev1.PodPending, ContainerStatuses: []corev1.ContainerStatus{{Name: containerRestic, State: state}}}}
 		pod.Spec = *c.newRun(task).backup.pods.newPod(podSettings{}, stepRead, nil)
-		j := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{CreationTimestamp: metav1.NewTime(time.Now().Add(-tc.age))}}
+		j := &batchv1.Job{CreationTimestamp: metav1.NewTime(time.Now().Add(-tc.age))}
 		if _, failed := c.newRun(task).jobs.progress(t.Context(), j, []corev1.Pod{pod}); (failed != nil) != tc.fails {
 			t.Errorf("%+v: got %v", tc, failed)
 		}

@@ -44,7 +44,7 @@ type fetchKey struct {
 // NewAsync returns an Async whose fetches run until base is canceled. observe is called for each fetch.
 func NewAsync(base context.Context, fetcher Fetcher, maxWait time.Duration, now func() time.Time, observe func(context.Context) func(error)) *Async {
 	return &Async{
-		Fetches: operator.Fetches[fetchKey]{Context: base, MaxWait: maxWait, TTL: time.Minute, FailureTTL: time.Minute, Once: true, Now: now},
+		Context: base, MaxWait: maxWait, TTL: time.Minute, FailureTTL: time.Minute, Once: true, Now: now,
 		fetcher: fetcher,
 		observe: observe,
 	}

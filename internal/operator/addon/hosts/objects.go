@@ -119,7 +119,7 @@ func (c *Controller) delete(ctx context.Context, live *unstructured.Unstructured
 		return err
 	}
 	for _, tls := range ingress.Spec.TLS {
-		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: ingress.Namespace, Name: tls.SecretName}}
+		secret := &corev1.Secret{Namespace: ingress.Namespace, Name: tls.SecretName}
 		if err := c.Client.Delete(ctx, secret); client.IgnoreNotFound(err) != nil {
 			return err
 		}

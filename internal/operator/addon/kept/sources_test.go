@@ -11,9 +11,9 @@ import (
 
 func TestAnnotatedInputs_PrefersTheNewestSecret(t *testing.T) {
 	secret := func(name string, createdAt int64, inputs string) *metav1.PartialObjectMetadata {
-		return &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{
+		return &metav1.PartialObjectMetadata{
 			Name: name, CreationTimestamp: metav1.Unix(createdAt, 0), Annotations: map[string]string{v1alpha1.AnnotationKeptInputs: inputs},
-		}}
+		}
 	}
 	var got []string
 	secrets := []*metav1.PartialObjectMetadata{secret("old", 1, `["token","url"]`), secret("new", 2, `["token"]`), secret("unused", 3, "")}

@@ -93,7 +93,7 @@ func TestProbe(t *testing.T) {
 		template := &target.Deployments[0].Spec.Template
 		template.Labels, template.Spec.Containers = pods, []corev1.Container{{
 			Ports:          []corev1.ContainerPort{{Name: "http", ContainerPort: 8080}},
-			ReadinessProbe: &corev1.Probe{ProbeHandler: corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{Port: intstr.FromInt32(8080)}}},
+			ReadinessProbe: &corev1.Probe{HTTPGet: &corev1.HTTPGetAction{Port: intstr.FromInt32(8080)}},
 		}}
 		if tc.change != nil {
 			tc.change(&target)

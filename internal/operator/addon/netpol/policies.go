@@ -79,7 +79,7 @@ func (p *Policies) Ensure(ctx context.Context, addon types.NamespacedName, kind 
 	live, err := policies.Get(ctx, name, metav1.GetOptions{})
 	switch {
 	case apierrors.IsNotFound(err):
-		live = &networkingv1.NetworkPolicy{ObjectMeta: metav1.ObjectMeta{Name: name}}
+		live = &networkingv1.NetworkPolicy{Name: name}
 	case err != nil:
 		return "", apply.RequestError(err, "get NetworkPolicy/%s", name)
 	case !belongsTo(live, addon.Name) || live.DeletionTimestamp != nil:

@@ -26,7 +26,7 @@ func nightly(suspended bool, runs ...health.ScheduledRun) *scheduledJob {
 
 func runAt(minute int, state v1alpha1.JobState) health.ScheduledRun {
 	start := metav1.NewTime(due.Add(time.Duration(minute-1000) * time.Minute))
-	return health.ScheduledRun{JobRun: v1alpha1.JobRun{Name: start.Format("report-1504"), State: state, StartTime: &start}}
+	return health.ScheduledRun{Name: start.Format("report-1504"), State: state, StartTime: &start}
 }
 
 func requested(s *scheduledJob) *scheduledJob {

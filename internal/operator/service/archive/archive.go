@@ -36,7 +36,7 @@ var backupPhases = map[string]servicesv1.BackupPhase{
 
 // GetArchive returns an archive without a resourceVersion if it does not exist.
 func (p Manager) GetArchive(ctx context.Context, name string) (*servicesv1.PostgresArchive, error) {
-	archive := &servicesv1.PostgresArchive{ObjectMeta: metav1.ObjectMeta{Namespace: p.Service.Namespace, Name: name}}
+	archive := &servicesv1.PostgresArchive{Namespace: p.Service.Namespace, Name: name}
 	return archive, client.IgnoreNotFound(p.Live.Get(ctx, client.ObjectKeyFromObject(archive), archive))
 }
 

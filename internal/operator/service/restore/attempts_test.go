@@ -12,16 +12,14 @@ import (
 func TestLastFailure(t *testing.T) {
 	job := func(minute int, phase corev1.PodPhase) corev1.Pod {
 		return corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{
-				Name: fmt.Sprint("job-", minute), Labels: map[string]string{"cnpg.io/jobRole": "full-recovery"},
-				CreationTimestamp: metav1.Date(2026, 1, 1, 0, minute, 0, 0, time.UTC),
-			},
-			Status: corev1.PodStatus{Phase: phase},
+			Name: fmt.Sprint("job-", minute), Labels: map[string]string{"cnpg.io/jobRole": "full-recovery"},
+			CreationTimestamp: metav1.Date(2026, 1, 1, 0, minute, 0, 0, time.UTC),
+			Status:            corev1.PodStatus{Phase: phase},
 		}
 	}
 	instance := func(state, last corev1.ContainerState) corev1.Pod {
 		containers := []corev1.ContainerStatus{{Name: "bootstrap-instance", State: state, LastTerminationState: last}}
-		return corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "main-1"}, Status: corev1.PodStatus{InitContainerStatuses: containers}}
+		return corev1.Pod{Name: "main-1", Status: corev1.PodStatus{InitContainerStatuses: containers}}
 	}
 	var (
 		none      corev1.ContainerState

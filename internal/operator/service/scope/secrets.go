@@ -9,7 +9,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
@@ -69,7 +68,7 @@ func (p *Scope) WriteSecret(ctx context.Context, name string, mutate func(*corev
 		return nil, nil
 	}
 
-	before := cmp.Or(live, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: p.Service.Namespace, Name: name}})
+	before := cmp.Or(live, &corev1.Secret{Namespace: p.Service.Namespace, Name: name})
 	s := before.DeepCopy()
 	if s.Data == nil {
 		s.Data = SecretData{}

@@ -36,18 +36,16 @@ func DatabaseOf(cluster *unstructured.Unstructured) servicesv1.Database {
 	parameters, _, _ := unstructured.NestedStringMap(cluster.Object, "spec", "postgresql", "parameters")
 	name := cmp.Or(field("database"), "app")
 	return servicesv1.Database{
-		Name:       name,
-		Owner:      cmp.Or(field("owner"), name),
-		SystemID:   StringAt(cluster.Object, "status.systemID"),
-		Parameters: RecoveryParameters(parameters),
-		Locale: servicesv1.Locale{
-			Encoding:       field("encoding"),
-			Collate:        field("localeCollate"),
-			CType:          field("localeCType"),
-			Provider:       strings.TrimPrefix(field("localeProvider"), "libc"),
-			ProviderLocale: cmp.Or(field("icuLocale"), field("builtinLocale")),
-			ICURules:       field("icuRules"),
-		},
+		Name:           name,
+		Owner:          cmp.Or(field("owner"), name),
+		SystemID:       StringAt(cluster.Object, "status.systemID"),
+		Parameters:     RecoveryParameters(parameters),
+		Encoding:       field("encoding"),
+		Collate:        field("localeCollate"),
+		CType:          field("localeCType"),
+		Provider:       strings.TrimPrefix(field("localeProvider"), "libc"),
+		ProviderLocale: cmp.Or(field("icuLocale"), field("builtinLocale")),
+		ICURules:       field("icuRules"),
 	}
 }
 

@@ -65,7 +65,7 @@ func (s *Service) EventLog(c *httpx.Call, _ httpx.Empty) (apitype.EventLog, erro
 // RecordEvent records a Kubernetes event for an addon. A failure is only logged.
 func (s *Service) RecordEvent(ctx context.Context, a *v1alpha1.ZaentrumAddon, eventType, action, reason, note string) {
 	event := &eventsv1.Event{
-		ObjectMeta:          metav1.ObjectMeta{Namespace: a.Namespace, GenerateName: a.Name + "-"},
+		Namespace: a.Namespace, GenerateName: a.Name + "-",
 		EventTime:           metav1.NewMicroTime(s.Now()),
 		ReportingController: apiName,
 		ReportingInstance:   apiName,

@@ -9,7 +9,6 @@ import (
 	"unicode/utf8"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/validation"
 
@@ -211,9 +210,9 @@ func (in secretChanges) secret(namespace string) *corev1.Secret {
 		data[path] = []byte(value)
 	}
 	return &corev1.Secret{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Labels: map[string]string{v1alpha1.LabelAddon: in.addon}},
-		Type:       corev1.SecretTypeOpaque,
-		Data:       data,
+		Namespace: namespace, Labels: map[string]string{v1alpha1.LabelAddon: in.addon},
+		Type: corev1.SecretTypeOpaque,
+		Data: data,
 	}
 }
 

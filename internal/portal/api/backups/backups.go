@@ -134,7 +134,7 @@ func (h *Handlers) create(c *httpx.Call, spec v1alpha1.BackupTaskSpec) (none api
 		audit.From(c.WriteCtx).SetAddon(spec.Addon)
 		prefix = spec.Addon + "-" + prefix
 	}
-	task := &v1alpha1.ZaentrumBackupTask{ObjectMeta: metav1.ObjectMeta{Namespace: h.Cluster.Namespace, GenerateName: prefix}, Spec: spec}
+	task := &v1alpha1.ZaentrumBackupTask{Namespace: h.Cluster.Namespace, GenerateName: prefix, Spec: spec}
 	if err := h.Cluster.API.Create(c.WriteCtx, task, cluster.FieldManager); err != nil {
 		return none, clusterFault(err, "create backup tasks")
 	}

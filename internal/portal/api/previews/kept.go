@@ -2,7 +2,6 @@ package previews
 
 import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -33,7 +32,7 @@ func (h *Handlers) ListKept(c *httpx.Call, _ httpx.Empty) (apitype.KeptObjects, 
 	}
 
 	p := &v1alpha1.ZaentrumAddonPreview{
-		ObjectMeta: metav1.ObjectMeta{Namespace: request.GetNamespace(), Name: request.GetName(), ResourceVersion: request.GetResourceVersion()},
+		Namespace: request.GetNamespace(), Name: request.GetName(), ResourceVersion: request.GetResourceVersion(),
 	}
 	defer h.delete(c.Ctx, p)
 

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	servicesv1 "zaentrum.io/zae/api/services/v1alpha1"
@@ -20,7 +19,7 @@ func (h *Handlers) secretWarnings(ctx context.Context, current, desired *service
 		if current != nil && slices.Contains(userSecrets(current), name) {
 			continue
 		}
-		secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: desired.Namespace, Name: name}}
+		secret := &corev1.Secret{Namespace: desired.Namespace, Name: name}
 		if h.Cluster.API.Create(ctx, secret, client.DryRunAll) == nil {
 			const format = "Secret %s does not exist in namespace %s; this change cannot take effect until you create it"
 			warnings = append(warnings, fmt.Sprintf(format, name, desired.Namespace))

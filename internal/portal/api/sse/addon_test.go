@@ -4,7 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"zaentrum.io/zae/api/v1alpha1"
@@ -15,7 +14,7 @@ import (
 func TestTopic_SeparatesRecreatedAddon(t *testing.T) {
 	t.Parallel()
 	addon := func(uid types.UID) *v1alpha1.ZaentrumAddon {
-		return &v1alpha1.ZaentrumAddon{ObjectMeta: metav1.ObjectMeta{Name: "example", UID: uid}}
+		return &v1alpha1.ZaentrumAddon{Name: "example", UID: uid}
 	}
 	was, is := addon("old"), addon("new")
 	before := addonEvent(was, addons.Registration{}, false)

@@ -136,15 +136,13 @@ func matches(doc apitype.TemplateInstance, words []string) bool {
 func document(i *templatesv1.TemplateInstance) apitype.TemplateInstance {
 	status := i.Status
 	out := apitype.TemplateInstance{
-		TemplateInstanceSummary: apitype.TemplateInstanceSummary{
-			Name:           i.Name,
-			Template:       i.Spec.TemplateRef.Name,
-			Parent:         strings.TrimPrefix(i.Parent(), i.Namespace+"/"),
-			Phase:          string(cmp.Or(status.Phase, templatesv1.PhasePending)),
-			Message:        status.Message,
-			Objects:        status.Objects,
-			MessageRoutine: status.MessageRoutine,
-		},
+		Name:                  i.Name,
+		Template:              i.Spec.TemplateRef.Name,
+		Parent:                strings.TrimPrefix(i.Parent(), i.Namespace+"/"),
+		Phase:                 string(cmp.Or(status.Phase, templatesv1.PhasePending)),
+		Message:               status.Message,
+		Objects:               status.Objects,
+		MessageRoutine:        status.MessageRoutine,
 		Namespace:             i.Namespace,
 		Outputs:               []apitype.TemplateOutput{},
 		OutputsOmitted:        status.OutputsOmitted,

@@ -110,7 +110,7 @@ func TestNext_TimeoutDoesNotRunDuringBackup(t *testing.T) {
 	t.Parallel()
 	const timeout = 30 * time.Minute
 	for _, reason := range []string{v1alpha1.ReasonWaitingForBackup, v1alpha1.ReasonBackupFailed, v1alpha1.ReasonStopped} {
-		a := &v1alpha1.ZaentrumAddon{ObjectMeta: metav1.ObjectMeta{Generation: 2}, Status: v1alpha1.ZaentrumAddonStatus{
+		a := &v1alpha1.ZaentrumAddon{Generation: 2, Status: v1alpha1.ZaentrumAddonStatus{
 			ObservedGeneration: 1, Conditions: []metav1.Condition{{Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, Reason: reason}},
 		}}
 		now, writes := time.Unix(1000, 0), 0

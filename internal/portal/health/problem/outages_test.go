@@ -169,8 +169,8 @@ func (i *installation) check(name string) apitype.PartCheck {
 
 func componentPod(component, node string, ready corev1.ConditionStatus) corev1.Pod {
 	return corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{LabelComponent: component}},
-		Spec:       corev1.PodSpec{NodeName: node},
+		Labels: map[string]string{LabelComponent: component},
+		Spec:   corev1.PodSpec{NodeName: node},
 		Status: corev1.PodStatus{
 			Phase:      corev1.PodRunning,
 			Conditions: []corev1.PodCondition{{Type: corev1.PodReady, Status: ready}, {Type: corev1.ContainersReady, Status: "True"}},
@@ -227,7 +227,7 @@ func TestChecks_NameTheOutageFirst(t *testing.T) {
 
 func TestChecks_ExplainAnUnverifiedIsolation(t *testing.T) {
 	i := healthy()
-	i.addon.Status.Route = &v1alpha1.RouteStatus{Route: v1alpha1.Route{Mode: v1alpha1.RouteIsolated}}
+	i.addon.Status.Route = &v1alpha1.RouteStatus{Mode: v1alpha1.RouteIsolated}
 	i.addon.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionNetworkIsolated, Status: metav1.ConditionUnknown, Message: "no probe"}}
 	if got := i.check(checkNetwork).Note; !strings.HasSuffix(got, "notes: no probe") {
 		t.Errorf("the note is %q, want the reason", got)

@@ -17,7 +17,7 @@ func (i *installation) runApplicationWithoutRoute() {
 func TestRouteMissing(t *testing.T) {
 	const isolate, accept = `set spec.route to {"mode":"Isolated","access":"SignedIn"}`, `set spec.route to {"mode":"Shared"}`
 	deploy := func(mode v1alpha1.RouteMode) func(*installation) {
-		return func(i *installation) { i.addon.Status.Route = &v1alpha1.RouteStatus{Route: v1alpha1.Route{Mode: mode}} }
+		return func(i *installation) { i.addon.Status.Route = &v1alpha1.RouteStatus{Mode: mode} }
 	}
 	review := func(i *installation) { i.addon.Status.Reviewed = i.addon.Status.LastAppliedChart }
 

@@ -67,7 +67,7 @@ func FuzzProblem(f *testing.F) {
 					t.Fatalf("%q has %d slashes after %d decodings, and %d before", given, n, level, segments)
 				}
 				var cut []string
-				for _, segment := range strings.Split(p, "/") {
+				for segment := range strings.SplitSeq(p, "/") {
 					name, _, _ := strings.Cut(segment, ";")
 					cut = append(cut, name)
 				}

@@ -14,7 +14,7 @@ func TestUserHeaders(t *testing.T) {
 		return &v1alpha1.Plan{Chart: v1alpha1.PlanChart{Digest: digest, Annotations: annotations}}
 	}
 	recorded := []v1alpha1.Installation{{UserHeader: "X-Recorded"}}
-	route := &v1alpha1.RouteStatus{Route: v1alpha1.Route{UserHeader: "X-Route"}}
+	route := &v1alpha1.RouteStatus{UserHeader: "X-Route"}
 
 	for name, tc := range map[string]struct {
 		status v1alpha1.ZaentrumAddonStatus

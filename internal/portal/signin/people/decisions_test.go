@@ -52,7 +52,7 @@ func TestRolesInAPI(t *testing.T) {
 		"bundled provider":             {account: claimsAt(6), hasPassword: true, wantAdmin: true},
 	} {
 		credential := auth.Credential{Token: &auth.Token{Claims: claimsAt(5, "admin")}, Machine: c.machine}
-		record := &store.User{Account: store.Account{RoleRevokedAt: c.revoked}}
+		record := &store.User{RoleRevokedAt: c.revoked}
 		got := rolesInAPI(credential, &auth.Person{Claims: c.account, HasPassword: c.hasPassword, Record: record})
 		if slices.Contains(got, "admin") != c.wantAdmin {
 			t.Errorf("%s: got %v, want admin: %t", name, got, c.wantAdmin)

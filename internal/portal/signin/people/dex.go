@@ -36,12 +36,12 @@ type bundledDex struct {
 
 // UseDex makes the bundled provider's accounts authoritative. It returns the function that watches them.
 func (s *Service) UseDex() (watch func(context.Context)) {
-	s.dex = &bundledDex{Storage: dex.Storage{
+	s.dex = &bundledDex{
 		Client:    s.Cluster.API,
 		Namespace: s.Cluster.Namespace,
 		Issuer:    s.Auth.Issuer,
 		Fault:     func(err error) error { return cluster.Fault(err, "access Dex's storage") },
-	}}
+	}
 	s.provider.bundled = true
 	source := lenient.ListWatch(s.Cluster.API, s.Cluster.Namespace, dex.NewList("Password"))
 	s.dex.cache = informer.New(source, informer.Options[*unstructured.Unstructured]{

@@ -85,5 +85,5 @@ func (s *Service) updateUsers(ctx context.Context, users []store.User, change us
 }
 
 func (s *Service) updateUser(ctx context.Context, identity store.Identity, change userChange) error {
-	return s.updateUsers(ctx, []store.User{{Account: store.Account{Identity: identity}}}, change)
+	return s.updateUsers(ctx, []store.User{{Identity: identity}}, change)
 }
