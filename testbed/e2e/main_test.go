@@ -102,8 +102,9 @@ func initSlots() {
 }
 
 // runParallel calls t.Parallel and waits for a slot. With first, it reserves one before any parallel test starts.
+// One slot is never reserved, because the parallel subtests of a serial test must finish before those tests can start.
 func runParallel(t *testing.T, first bool) {
-	if first && len(slots) < cap(slots) {
+	if first && len(slots) < cap(slots)-1 {
 		slots <- struct{}{}
 		t.Parallel()
 	} else {

@@ -8,6 +8,7 @@ import (
 
 // The access tokens of all these providers lack auth_time.
 func TestPage_SignOut(t *testing.T) {
+	t.Parallel()
 	for name, provider := range map[string]oidc.Options{
 		"without single sign-on":        {},
 		"single sign-on":                {SingleSignOn: true},

@@ -63,6 +63,7 @@ function encodings(secret: string): string[] {
 
 /** The screenshots in docs/screenshots. */
 const documented = new Set([
+  'topology-crashing',
   'addons',
   'builtin-catalog',
   'catalog',

@@ -175,8 +175,9 @@ test('Block names a password that was created after the dialog opened', async ()
   await waitVisible(dialog.getByText('Password laptop for pad'))
   await dialog.getByRole('button', { name: 'Block' }).click()
 
-  // The result stays on its tab, and the audit log names the person.
+  // The result does not outlive its dialog, and the audit log names the person.
   await waitVisible(v.page.getByText('viewer is blocked'))
+  await v.button('Done').click()
   await v.link('Audit').click()
   await v.page.getByRole('searchbox').fill('viewer')
   await waitVisible(v.page.getByRole('row', { name: /admin Block.* \S*viewer Done/ }))

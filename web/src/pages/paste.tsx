@@ -93,7 +93,7 @@ export function Paste({ unsaved, disabledReason, onImport }: PasteProps) {
 
   const actions = (
     <>
-      <Button disabledReason={isEmpty ? 'There is no document to import' : disabledReason} onClick={() => read(text)}>
+      <Button disabledReason={isEmpty ? 'Paste a document to import it' : disabledReason} onClick={() => read(text)}>
         Import
       </Button>
       <Button disabledReason={disabledReason} onClick={() => filePicker.current?.click()}>

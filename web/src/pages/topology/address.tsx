@@ -5,7 +5,9 @@ import { Node, type State } from './node'
 function stateOf(doc: AddonChart, down: boolean): State {
   if (doc.registrationError) return { tone: 'bad', text: 'Registration refused' }
   if (!doc.registered) return { tone: 'neutral', text: doc.phase === 'Ready' ? 'Registering' : 'Waiting for Ready' }
-  if (down) return { tone: 'bad', text: 'Unavailable' }
+  // The component that is down may be a worker, which the address does not lead to.
+  const hasReadyPod = doc.components.some((component) => component.ready > 0)
+  if (down) return hasReadyPod ? { tone: 'warn', text: 'A component is down' } : { tone: 'bad', text: 'Unavailable' }
   if (doc.certificate?.ready === false) return { tone: 'warn', text: 'No certificate' }
   return { tone: 'good', text: 'Registered' }
 }

@@ -3,6 +3,7 @@ import { beforeEach, expect, it, vi } from 'vitest'
 import type { Topology, TopologyPod } from '../../api/types'
 import { fakeClock } from '../../testing/clock'
 import { FakeServer, json, problem } from '../../testing/fake-server'
+import { healthProblem } from '../../testing/problems'
 import { visit, waitForPage } from '../../testing/visit'
 
 const path = '/addon-charts/shop/topology'
@@ -137,4 +138,20 @@ it('shows what a rollout that never becomes ready waits for, also in the list', 
   fireEvent.click(screen.getByRole('link', { name: 'shop' }))
   expect((await items('Pods of shop'))[0]).toMatch(/^Not readyNew pod/)
   expect(screen.getByText('The new pod is running but not ready')).toBeTruthy()
+})
+
+it.each([
+  [1, 'A component is down'],
+  [0, 'Unavailable'],
+])('with %i ready web pods beside a worker that is down, shows the address as "%s"', async (ready, state) => {
+  const component = { kind: 'Deployment', desired: 1 }
+  const components = [
+    { ...component, name: 'shop', ready },
+    { ...component, name: 'worker', ready: 0, failing: true, reason: cause },
+  ]
+  server.put('shop', { url: '/apps/shop/', components })
+  server.problems = [healthProblem('addon', 'shop', { outage: true })]
+  show()
+  const address = await screen.findByRole('list', { name: 'Address' })
+  await waitFor(() => expect(address.textContent).toBe(`/apps/shop/ ${state}`))
 })

@@ -58,7 +58,8 @@ function ComponentNode(props: NodeProps & { component: Component }) {
   const onlyPreviousPodsReady = progressing && replicas === desired
   // The cause omits the command for the logs, which have a link here.
   const cause = component.cause ?? reason
-  const tone = ready ? 'good' : invalid ? 'warn' : 'busy'
+  const invalidTone = failing && replicas === 0 ? 'bad' : 'warn'
+  const tone = ready ? 'good' : invalid ? invalidTone : 'busy'
   const counts = <span>{`${replicas}/${desired} pods ready`}</span>
   // All replicas can be ready while the new pods fail.
   const text = onlyPreviousPodsReady ? 'Rolling out' : failing ? <>Failing, {counts}</> : counts
