@@ -105,9 +105,9 @@ test('tells a failed rollout from an outage, like the CLI', async () => {
   expect([await occurrences(v, crash), await occurrences(v, missingImage)]).toEqual([1, 1])
   expect(await v.page.getByText(/^Access:/).allInnerTexts()).toEqual(['Access: any signed-in user; anyone at /api'])
   await waitVisible(v.page.getByText('Addon store is down'))
-  const background = (locator: Locator) => locator.evaluate((e) => getComputedStyle(e).backgroundColor)
-  const amber = 'rgb(253, 241, 220)'
-  expect(await background(v.row('shop').getByRole('group', { name: 'addon-degraded/shop' }))).toBe(amber)
+  const stripe = (locator: Locator) => locator.evaluate((e) => getComputedStyle(e).borderLeftColor)
+  const amber = 'rgb(138, 82, 0)'
+  expect(await stripe(v.row('shop').getByRole('group', { name: 'addon-degraded/shop' }))).toBe(amber)
   await checkLayouts(v, 'failures')
 
   for (const { name, cause, verdict, down } of [
