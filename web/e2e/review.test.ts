@@ -120,7 +120,9 @@ test('tells a failed rollout from an outage, like the CLI', async () => {
     // The newest warning among the events may repeat the cause.
     const inEvents = (await v.page.getByRole('region', { name: 'Events' }).innerText()).split(cause).length - 1
     expect(inEvents).toBeLessThanOrEqual(1)
-    expect((await occurrences(v, cause)) - inEvents).toBe(1)
+    // The problem and the failing pod each show it once.
+    await waitVisible(v.page.getByRole('list', { name: `Pods of ${name}` }).getByText(cause))
+    expect((await occurrences(v, cause)) - inEvents).toBe(2)
     expect(await v.page.locator('.badge.bad', { hasText: 'Down' }).count()).toBe(down)
     await checkLayouts(v, `failure-${name}`)
     expect(await zae('addon', 'status', name)).toContain(verdict)
