@@ -174,6 +174,7 @@ var dataTests = map[string]func(*fixture){
 		f.delete("KeeperCluster/olap")
 		f.waitField("KeeperCluster/olap", tag, "26.3")
 		f.delete("ClickHouseCluster/olap")
+		f.delete("Secret/olap-clickhouse") // the test server has no garbage collector
 		f.wait(ref, "DatastoreLost")
 		f.acceptLoss(ref, "DatastoreLost")
 		f.equal("tag", "26.3", f.field("ClickHouseCluster/olap", tag))
