@@ -673,7 +673,9 @@ describe('a pasted document', () => {
     instance.put('example', { values: three })
     await importDocument('worker: {replicas: 3}')
     await screen.findByText(/^Nothing changed/)
-    await expect(screen.findByRole('button', { name: 'Import', description: /no document/ })).resolves.toBeTruthy()
+    await expect(
+      screen.findByRole('button', { name: 'Import', description: /^Paste a document/ }),
+    ).resolves.toBeTruthy()
   })
 
   it('keeps an edit that is made during its check', async () => {
