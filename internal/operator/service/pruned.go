@@ -121,7 +121,7 @@ func (p prunedRecords) findRecord(ctx context.Context) (*pruned.Record, error) {
 
 // keepRunning keeps the records of a datastore's addons, and restarts it if it was shut down for a deletion.
 func (p prunedRecords) keepRunning(ctx context.Context, primary servicesv1.ObjectReference) error {
-	addons := addonRecords{p.Scope}
+	addons := addonRecords(p)
 	if err := addons.retain(ctx, primary); err != nil {
 		return err
 	}
