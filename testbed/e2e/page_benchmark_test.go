@@ -25,7 +25,7 @@ func TestPage_Benchmark(t *testing.T) {
 	h := newPageHarnessWith(t, oidc.Options{}, options{apps: true, serial: true, apiArgs: args})
 	controller, err := h.StartTemplates(h.ctx) // it also grants the API access to the instances
 	h.must(err)
-	h.must(controller.Process.Stop())
+	h.must(controller.Stop())
 	h.createWithStatus(h.copiesOfAddon(names[0], names[1:]))
 	h.createWithStatus(h.tenantInstances(1000))
 	h.browse("benchmark.test.ts")
